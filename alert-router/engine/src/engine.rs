@@ -384,6 +384,16 @@ impl Engine {
         })
     }
 
+    /// The same for a router that may have a partner. While the pair holds a notification back, it counts for `waiting`, but not
+    /// for `oldest`: the target is not late.
+    pub fn status_beside(&self, target: &TargetName, now: Timestamp, view: &PartnerView) -> Option<TargetStatus> {
+        let mut status = self.status(target, now)?;
+        if self.policy.is_pair() {
+            status.oldest = partner::oldest_due(&self.state, &self.policy, (target, now), view);
+        }
+        Some(status)
+    }
+
     /// The attempts that were started and have no outcome. After a restart apply [`Event::Interrupted`] for each of them.
     pub fn in_flight(&self) -> Vec<AttemptId> {
         self.state.in_flight()

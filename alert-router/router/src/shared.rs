@@ -132,8 +132,9 @@ impl Shared {
     /// Every target and how it is doing, by name.
     #[must_use]
     pub fn targets(&self) -> Vec<(TargetName, TargetStatus)> {
-        let (engine, now) = (self.engine(), self.clock.now());
-        engine.policy().targets.keys().filter_map(|name| Some((name.clone(), engine.status(name, now)?))).collect()
+        let (partner, engine, now) = (self.partner(), self.engine(), self.clock.now());
+        let status = |name: &TargetName| Some((name.clone(), engine.status_beside(name, now, &partner.view)?));
+        engine.policy().targets.keys().filter_map(status).collect()
     }
 
     /// The engine. It is used even if another thread panicked while holding it, because events are applied as a whole and

@@ -126,6 +126,23 @@ fn an_alert_that_the_primary_has_only_acknowledged_follows_the_report_of_its_dea
 }
 
 #[test]
+fn a_message_that_the_pair_holds_back_is_not_late() -> Result<()> {
+    let phone = Peer::start(Limits::documented())?;
+    let routers = pair([phone.url(), phone.url()])?;
+    // This alert waits five minutes while both routers answer.
+    let mut refuted = alert("pi-1");
+    refuted.labels.insert("alertname".to_owned(), "RouterDown".to_owned());
+    for router in &routers {
+        post(&[router], &refuted)?;
+        let waits =
+            || router.page().ok().filter(|page| page.value("gjallarhorn_router_queue_depth", &["phone"]) == Some(1.0));
+        until("the alert to wait", DEFAULT_TIMEOUT, waits).with_context(|| router.log())?;
+        assert_eq!(router.page()?.need("gjallarhorn_router_oldest_undelivered_seconds", &["phone"])?, 0.0);
+    }
+    Ok(())
+}
+
+#[test]
 fn a_witness_reports_the_death_of_a_router_that_knows_nothing_of_it() -> Result<()> {
     let phone = Peer::start(Limits::documented())?;
     let (mut first, mut witness) = (prepare(phone.url())?, prepare(phone.url())?);

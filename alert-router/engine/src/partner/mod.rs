@@ -13,5 +13,5 @@ mod view;
 pub(crate) use learn::learn;
 pub(crate) use report::report;
 pub use report::{PartnerReport, PartnerTarget};
-pub(crate) use turn::next;
+pub(crate) use turn::{next, oldest_due};
 pub use view::PartnerView;

@@ -40,12 +40,9 @@ pub(crate) fn next(
         return plan::next(state, policy, target, now, max_single);
     }
     let Some(view) = view else { return Next::Idle };
-    let theirs = match &view.targets {
-        Some(targets) if !targets.contains_key(target) => return plan::next(state, policy, target, now, max_single),
-        Some(targets) => targets.get(target).copied(),
-        None => None,
+    let Some(turn) = Turn::at(target, state, policy, view) else {
+        return plan::next(state, policy, target, now, max_single);
     };
-    let turn = Turn { is_standby: policy.is_standby(), theirs, is_down: view.is_away || state.is_partner_down() };
     // The reason comes before what follows from it.
     let is_report = |candidate: &Candidate<'_>| candidate.group.is_about_partner();
     let only_report = |candidate: &Candidate<'_>| {
@@ -57,14 +54,12 @@ pub(crate) fn next(
     {
         return report;
     }
-    let mut next = plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn
-        .due_at(candidate, echo_until(view, candidate))
-        .max(disputed_until(view, candidate))
-    {
-        _ if is_report(candidate) => Some(now),
-        at if at > now => Some(at),
-        at => told(view, policy, target, candidate).is_none().then_some(at),
-    });
+    let mut next =
+        plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn.begins_at(view, candidate) {
+            _ if is_report(candidate) => Some(now),
+            at if at > now => Some(at),
+            at => told(view, policy, target, candidate).is_none().then_some(at),
+        });
     if let Next::Notification(notification) = &mut next {
         let groups = notification.groups.iter().filter_map(|notified| state.groups.get(&notified.group));
         let is_shared = groups.clone().any(|group| !group.is_about_partner());
@@ -75,6 +70,24 @@ pub(crate) fn next(
         notification.possibly_repeated |= notification.edits.is_none() && is_shared && turn.is_in_doubt();
     }
     next
+}
+
+/// Since when the oldest notification for `target` is due. The time for which a pair holds it back on purpose does not count.
+pub(crate) fn oldest_due(
+    state: &State,
+    policy: &Policy,
+    (target, now): (&TargetName, Timestamp),
+    view: &PartnerView,
+) -> Option<Timestamp> {
+    let turn = Turn::at(target, state, policy, view);
+    let due_since = |candidate: &Candidate<'_>| match &turn {
+        Some(turn) if !candidate.group.is_about_partner() => {
+            candidate.pending.since.max(turn.begins_at(view, candidate))
+        }
+        _ => candidate.pending.since,
+    };
+    let all = plan::candidates(state, policy, target, Timestamp(i64::MAX));
+    all.iter().map(due_since).filter(|since| *since <= now).min()
 }
 
 /// How long an end without evidence waits. The Prometheus of either machine may have been cut off from an exporter.
@@ -135,6 +148,23 @@ struct Turn {
 }
 
 impl Turn {
+    /// `None` if only this router sends to the target.
+    fn at(target: &TargetName, state: &State, policy: &Policy, view: &PartnerView) -> Option<Turn> {
+        if !policy.is_pair() || !policy.is_shared(target) {
+            return None;
+        }
+        let theirs = match &view.targets {
+            Some(targets) => Some(*targets.get(target)?),
+            None => None,
+        };
+        Some(Turn { is_standby: policy.is_standby(), theirs, is_down: view.is_away || state.is_partner_down() })
+    }
+
+    /// From when on this router may send a notification.
+    fn begins_at(&self, view: &PartnerView, candidate: &Candidate<'_>) -> Timestamp {
+        self.due_at(candidate, echo_until(view, candidate)).max(disputed_until(view, candidate))
+    }
+
     /// The standby's wait begins when the primary's ends, at `held_until`.
     fn due_at(&self, candidate: &Candidate<'_>, held_until: Timestamp) -> Timestamp {
         let pending = &candidate.pending;

@@ -22,6 +22,8 @@ struct Router {
     /// How its attempts end; `None` if they are delivered.
     failure: Option<Outcome>,
     missed: u64,
+    /// Whether an attempt has ever failed.
+    has_failed: bool,
     /// The webhooks that Alertmanager repeats until it runs.
     backlog: Vec<(String, Vec<Alert>)>,
 }
@@ -55,7 +57,7 @@ impl Pair {
     fn new() -> Pair {
         let router = |role, name| {
             let (world, view) = (World::new(paired(role, name)), PartnerView::default());
-            Router { world, view, runs: true, failure: None, missed: 0, backlog: Vec::new() }
+            Router { world, view, runs: true, failure: None, missed: 0, has_failed: false, backlog: Vec::new() }
         };
         let routers = [router(PartnerRole::Primary, "pi-2"), router(PartnerRole::Standby, "pi-1")];
         Pair { routers, is_split: false, sent: Vec::new() }
@@ -123,7 +125,7 @@ impl Pair {
     }
 
     fn send(&mut self, by: usize, target: &TargetName) {
-        let Router { world, view, failure, .. } = &mut self.routers[by];
+        let Router { world, view, failure, has_failed, .. } = &mut self.routers[by];
         while let Next::Notification(notification) = world.engine.next_beside(target, world.now, false, Some(view)) {
             world.apply(&Event::Started { notification: notification.clone() });
             let id = notification.edits.clone().unwrap_or_else(|| format!("m{}", self.sent.len()));
@@ -132,11 +134,24 @@ impl Pair {
             let is_silent = world.discord(&notification).silent;
             let delivered = Outcome::Delivered { remote_id: notification.can.edit.then(|| id.clone()), link: None };
             world.answer(&notification, failure.clone().unwrap_or(delivered));
+            *has_failed |= failure.is_some();
             if failure.is_none() {
                 let (target, kind, at) = (target.clone(), notification.kind, world.now);
                 self.sent.push(Sent { by, target, kind, line, rings, is_marked, is_silent, id, at });
             }
         }
+        // The age of the oldest notification fires RouterOldestUndelivered and stops the heartbeat. What the partner has sent may
+        // count until the next question.
+        if !*has_failed {
+            let late = self.late_seconds(by, target);
+            assert!(late <= Some(2), "router {by} calls a working {target} late by {late:?} s");
+        }
+    }
+
+    fn late_seconds(&self, index: usize, target: &TargetName) -> Option<u64> {
+        let Router { world, view, .. } = &self.routers[index];
+        let oldest = world.engine.status_beside(target, world.now, view).unwrap().oldest;
+        oldest.map(|oldest| world.now.since(oldest).as_secs())
     }
 
     /// Who has sent what about a pool or host.
@@ -210,6 +225,20 @@ fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
             rings.len() == 2 && rings.iter().all(|sent| sent.by == STANDBY && sent.is_marked),
             "{failure:?}: {rings:#?}"
         );
+    }
+}
+
+#[test]
+fn a_target_that_fails_is_late_from_the_end_of_each_routers_wait() {
+    // This alert waits three seconds for an alert that explains it, and five minutes because both routers answer.
+    let router_down = alert("RouterDown", "critical", "router", 0);
+    for (alert, late) in [(critical("tank"), [400, 380]), (router_down, [97, 77])] {
+        let mut pair = Pair::new();
+        for router in &mut pair.routers {
+            router.failure = Some(Outcome::Retry { after: None, reason: "503".into() });
+        }
+        pair.receive("g", &[alert]).run(402);
+        assert_eq!([PRIMARY, STANDBY].map(|index| pair.late_seconds(index, &discord())), late.map(Some));
     }
 }
 
