@@ -28,12 +28,14 @@ pub(super) struct Reader {
     known: Known,
     /// Until when the pool may be about to leave; `None` before the first reading.
     often_until: Option<Timestamp>,
+    /// The pool was seen to be away, and has not been read since.
+    was_away: bool,
     next_in: Option<Duration>,
 }
 
 impl Reader {
     pub(super) fn new(config: Config, datasets: Result<Datasets, Failure>) -> Reader {
-        Reader { config, datasets, known: Known::default(), often_until: None, next_in: None }
+        Reader { config, datasets, known: Known::default(), often_until: None, was_away: false, next_in: None }
     }
 }
 
@@ -46,10 +48,14 @@ impl Source for Reader {
             if datasets.machine().state(self.config.dataset.pool()).is_err() {
                 // What was read while it left may be incomplete.
                 self.known = Known::default();
-                self.often_until = Some(after(VISIT));
+                self.was_away = true;
             }
             self.next_in = Some(OFTEN);
             return Err(failure);
+        }
+        // The time counts from its return, because the machine may have slept since the last reading, or its clock was set.
+        if std::mem::take(&mut self.was_away) {
+            self.often_until = Some(after(VISIT));
         }
         let at_first = if self.config.is_elsewhere() { after(AFTER_START) } else { now };
         let is_often = now < *self.often_until.get_or_insert(at_first);

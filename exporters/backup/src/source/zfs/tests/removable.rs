@@ -48,3 +48,14 @@ fn an_export_during_a_reading_is_no_loss() {
     kernel.set_imported("usb", true);
     assert_eq!(stage.outcome(NOON + 10).0, Ok(Some(24)));
 }
+
+#[test]
+fn it_is_read_often_if_it_appears_right_after_the_machine_has_slept() {
+    let kernel = replicated();
+    let mut stage = Stage::new(&kernel, COPY);
+    kernel.set_imported("usb", false);
+    assert_eq!(stage.outcome(NOON - 19 * HOUR), (Err(FailureKind::Absent), Some(10)));
+    kernel.set_imported("usb", true);
+    assert_eq!(stage.outcome(NOON), (Ok(Some(24)), Some(10)));
+    assert_eq!(stage.outcome(NOON + 12 * HOUR), (Ok(Some(24)), None));
+}
