@@ -24,6 +24,8 @@ struct Router {
     missed: u64,
     /// Whether an attempt has ever failed.
     has_failed: bool,
+    /// The targets that it called late after its last question.
+    late: BTreeSet<TargetName>,
     /// The webhooks that Alertmanager repeats until it runs.
     backlog: Vec<(String, Vec<Alert>)>,
 }
@@ -57,7 +59,8 @@ impl Pair {
     fn new() -> Pair {
         let router = |role, name| {
             let (world, view) = (World::new(paired(role, name)), PartnerView::default());
-            Router { world, view, runs: true, failure: None, missed: 0, has_failed: false, backlog: Vec::new() }
+            let (late, backlog) = (BTreeSet::new(), Vec::new());
+            Router { world, view, runs: true, failure: None, missed: 0, has_failed: false, late, backlog }
         };
         let routers = [router(PartnerRole::Primary, "pi-2"), router(PartnerRole::Standby, "pi-1")];
         Pair { routers, is_split: false, sent: Vec::new() }
@@ -140,11 +143,20 @@ impl Pair {
                 self.sent.push(Sent { by, target, kind, line, rings, is_marked, is_silent, id, at });
             }
         }
-        // The age of the oldest notification fires RouterOldestUndelivered and stops the heartbeat. What the partner has sent may
-        // count until the next question.
         if !*has_failed {
-            let late = self.late_seconds(by, target);
-            assert!(late <= Some(2), "router {by} calls a working {target} late by {late:?} s");
+            self.check_lateness(by, target);
+        }
+    }
+
+    /// The age of the oldest notification fires `RouterOldestUndelivered` and stops the heartbeat. What the partner has sent may
+    /// count until the next question. Its age then includes the time in which this router did not run.
+    fn check_lateness(&mut self, index: usize, target: &TargetName) {
+        let seconds = self.late_seconds(index, target);
+        let late = &mut self.routers[index].late;
+        if seconds > Some(2) {
+            assert!(late.insert(target.clone()), "router {index} still calls a working {target} late by {seconds:?} s");
+        } else {
+            late.remove(target);
         }
     }
 
@@ -447,6 +459,21 @@ fn the_standby_takes_over_during_a_reboot_and_the_return_makes_no_sound() {
     pair.routers[PRIMARY].world.receive(hook("r", &[over(&alert("RouterDown", "critical", "router", 10))]));
     let late = pair.run(60).sent.iter().find(|sent| sent.kind == Kind::ResolvedLate).unwrap();
     assert!(late.is_silent);
+}
+
+/// The standby learns of the edit with its first question, and of the message about the end with its second.
+#[test]
+fn an_end_that_the_primary_sent_is_not_late_after_the_second_question_of_a_standby_that_returns() {
+    let (mut pair, tank) = (Pair::new(), critical("tank"));
+    pair.routers[PRIMARY].failure = Some(Outcome::Retry { after: None, reason: "503".into() });
+    pair.receive("g", std::slice::from_ref(&tank)).run(102);
+    let ended = Alert { ends_at: Some(pair.now()), ..over(&tank) };
+    pair.receive("g", &[ended]).run(2);
+    (pair.routers[PRIMARY].failure, pair.routers[STANDBY].runs) = (None, false);
+    pair.run(300).routers[STANDBY].runs = true;
+    assert_eq!(pair.run(4).late_seconds(STANDBY, &discord()), None);
+    let told = pair.run(600).told(&discord(), "tank");
+    assert_eq!(told, [(STANDBY, Kind::Firing), (PRIMARY, Kind::Edit), (PRIMARY, Kind::Resolved)]);
 }
 
 fn tank(start: i64, finding: &str, evaluated: i64, seen: i64) -> Alert {
