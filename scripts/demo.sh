@@ -37,7 +37,7 @@ run_incident() {
   log "done; see the preview, and stop with Ctrl-C"
 }
 
-scripts/setup.sh build peers guest
+scripts/setup.sh build lists guest
 say "Compiling the exporter and the router. The first time this takes some minutes."
 cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
 prepare yes

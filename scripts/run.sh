@@ -23,7 +23,7 @@ discovered() {
     sed '/: nothing on this machine$/d; /^$/,$d' | paste -sd ';' | sed 's/;/ · /g; s/^$/Nothing to monitor on this machine./'
 }
 
-scripts/setup.sh build peers
+scripts/setup.sh build lists
 say "Compiling the exporter and the router. The first time this takes some minutes."
 cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
 if [ -n "${INCIDENT:-}" ]; then

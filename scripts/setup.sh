@@ -1,11 +1,12 @@
 #!/bin/bash
-# setup.sh GROUP...: install the packages that a command needs, if they are missing. Uses apt as root or with sudo without a
-# password. Otherwise prints the command to run and exits with 69.
+# setup.sh GROUP...: install the packages that a command needs, if they are missing. Uses apt as root or with sudo, which may ask for
+# a password in a terminal. Otherwise prints the command to run and exits with 69.
 #
 #   root    nothing is installed: ends with 77 unless this is root
 #   conda   nothing is installed: names micromamba if it is missing
 #   build   compile and link: a C compiler (SQLite and ring are C inside)
-#   peers   Prometheus, Alertmanager, postfix: unpacked into the cache, never installed; rsync and borg, for the tests of backups
+#   lists   apt's lists, so that Prometheus and Alertmanager can be unpacked into the cache; they are never installed
+#   peers   the same, and what the tests with real programs need, such as rsync and borg
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
 #   restic  the restic of two Debian releases: unpacked into the cache, never installed
@@ -23,7 +24,7 @@
 # For each package, a command or file that shows that it is installed, and the package.
 needs() {
   case $1 in
-    root | conda) ;;
+    root | conda | lists) ;;
     prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' 'strace strace' 'nft nftables' 'dpkg-scanpackages dpkg-dev' ;;
     build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
     peers)
@@ -70,8 +71,15 @@ missing() { # GROUP...: packages that are not installed
   done
 }
 
-as_root() { # the command to become root without a password, or nothing
-  if [ "$(id -u)" = 0 ]; then echo env; elif sudo -n true 2>/dev/null; then echo 'sudo -n'; fi
+as_root() { # the command to become root, or nothing
+  if [ "$(id -u)" = 0 ]; then
+    echo env
+  elif sudo -n true 2>/dev/null; then
+    echo 'sudo -n'
+  # Only a person at a terminal can give the password.
+  elif [ -t 0 ] && command -v sudo >/dev/null && sudo --validate --prompt="Password of %p, to run apt-get: "; then
+    echo sudo
+  fi
 }
 
 install() { # PACKAGE...
@@ -130,7 +138,7 @@ packages=$(missing "$@" | sort -u)
 [ -z "$packages" ] || install $packages
 for group; do
   case $group in
-    peers) lists ;;
+    lists | peers) lists ;;
     lint) components ;;
     pi) board_target ;;
   esac

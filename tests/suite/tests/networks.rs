@@ -124,6 +124,7 @@ fn a_heartbeat_without_tls_is_sent_in_the_local_network_and_elsewhere_if_it_is_a
 }
 
 #[test]
+#[ignore = "needs root"]
 fn mail_goes_to_a_relay_without_tls_once_that_is_asked_for() -> Result<()> {
     let (relay, folder) = (Scripted::start()?, temporary()?);
     let config = folder.path().join("router.yaml");
