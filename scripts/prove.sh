@@ -13,7 +13,7 @@ results=benches/results/prove.md
 passed=0 failed=0 listed=()
 fuzz=${FUZZ_SECONDS:-60}
 releases=$GJALLARHORN_CACHE/releases
-last_release=f97d868a
+last_release=e8e38c68
 commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 # The results of earlier steps and benches do not change the programs.
 git diff --quiet HEAD -- . :^benches/results :^docs/performance.md 2>/dev/null || commit+=-dirty
@@ -62,12 +62,12 @@ upgrades() {
     release=$(basename "$release")
     if [ "$release" = "${GJALLARHORN_RELEASE:-$release}" ]; then build "$release"; fi
   done
-  build $last_release
+  build f97d868a
   tests 'test(/^(releases::live|restarts::upgrade)::/)' GJALLARHORN_RELEASES="$releases"
 }
 
 ordinary_life() {
-  build $last_release
+  build f97d868a
   tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases" AT_ONCE=4
 }
 

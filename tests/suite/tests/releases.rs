@@ -27,7 +27,7 @@ use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::tree;
 
 /// The commits of all releases, the oldest first.
-const RELEASES: [&str; 3] = [FIRST, "79700ba5", "f97d868a"];
+const RELEASES: [&str; 4] = [FIRST, "79700ba5", "f97d868a", "e8e38c68"];
 const FIRST: &str = "d73b1ff";
 const EXPORTER: &str = "gjallarhorn-exporter";
 const ROUTER: &str = "gjallarhorn-router";

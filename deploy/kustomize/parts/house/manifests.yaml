@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -34,7 +34,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -47,7 +47,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -60,7 +60,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -73,7 +73,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -86,7 +86,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: exporter
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -34,7 +34,7 @@ metadata:
     app.kubernetes.io/component: quorum
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -60,7 +60,7 @@ metadata:
     app.kubernetes.io/component: router
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -86,7 +86,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -99,7 +99,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -112,7 +112,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -125,7 +125,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -138,7 +138,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -151,7 +151,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -164,7 +164,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -177,7 +177,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -190,7 +190,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -203,7 +203,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -216,7 +216,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -2191,7 +2191,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups: []
@@ -2204,7 +2204,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     release: kube-prometheus-stack
 spec:
   groups:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: router
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 data:
   router.yaml: |
     discord:
@@ -31,7 +31,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: router
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   selector:
     app.kubernetes.io/name: gjallarhorn
@@ -47,7 +47,7 @@ metadata:
     app.kubernetes.io/name: gjallarhorn
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/component: router
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
 spec:
   replicas: 1
   serviceName: gjallarhorn-router
@@ -62,7 +62,7 @@ spec:
         app.kubernetes.io/name: gjallarhorn
         app.kubernetes.io/instance: gjallarhorn
         app.kubernetes.io/component: router
-        app.kubernetes.io/version: "0.3.0"
+        app.kubernetes.io/version: "0.4.0"
       annotations:
         checksum/config: 46025e9366dd666d34b4ad745038737699269e251d1d253cebd922f6b689fdf5
     spec:
@@ -82,7 +82,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: router
-          image: localhost/gjallarhorn/gjallarhorn-router:0.3.0
+          image: localhost/gjallarhorn/gjallarhorn-router:0.4.0
           imagePullPolicy: IfNotPresent
           livenessProbe:
             httpGet: {path: /-/healthy, port: http}

@@ -64,6 +64,11 @@ impl Incident {
             ensure!(self.acknowledge()?.contains("Noted"));
             self.message("somebody is on it")?;
         }
+        let with_reaction = self.message("pool first")?.id;
+        if self.reads_reactions()? {
+            self.discord.set_reactions(&with_reaction, &["👀"]);
+            self.wait_for_edit(&with_reaction, "somebody is on it")?;
+        }
         self.wait_until_sent(&["phone", "inbox"])?;
         self.discord.fail_all(Some(Fault::ServerError(503)));
         ensure!(self.router.post(&body(&[alert("third")]))?.status == 200);
@@ -82,6 +87,7 @@ impl Incident {
             self.router.kill()?
         }
         self.discord.fail_all(None);
+        self.discord.set_reactions(&with_reaction, &[]);
         self.router.release = None;
         Ok(())
     }
@@ -101,6 +107,10 @@ impl Incident {
         self.message("pool third")?;
         if self.release != FIRST {
             ensure!(http::get(&self.router.url("/wall"))?.text().contains("is on it"), "the acknowledgement is lost");
+        }
+        // Only a router that remembers the reaction can notice that it is gone.
+        if self.reads_reactions()? {
+            self.wait_for_edit(&self.message("pool first")?.id, "nobody is on it any more")?;
         }
         // The journal now has rows of both releases.
         self.wait_until_sent(&["phone", "inbox"])?;
@@ -142,6 +152,17 @@ impl Incident {
     pub(super) fn message(&self, text: &str) -> Result<Message> {
         let found = self.discord.wait_for_message(text, DEFAULT_TIMEOUT, |message| message.everything().contains(text));
         found.with_context(|| self.router.log())
+    }
+
+    fn reads_reactions(&self) -> Result<bool> {
+        Ok(yaml(&recording(self.release, "router.yaml"))?["reactions"] == true)
+    }
+
+    fn wait_for_edit(&self, id: &str, text: &str) -> Result<()> {
+        let is_edited = |message: &Message| message.id == id && message.everything().contains(text);
+        // The router reads a message every 30 seconds.
+        let edited = self.discord.wait_for_message(text, 2 * DEFAULT_TIMEOUT, is_edited);
+        edited.map(drop).with_context(|| self.router.log())
     }
 
     fn deliver(&self, alert: Alert) -> Result<()> {

@@ -170,3 +170,23 @@ fn the_loss_of_any_file_is_noticed() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+fn a_snapshot_that_a_release_has_read_back_is_not_read_again() -> Result<()> {
+    // Reading back came with 0.3.0.
+    for release in fully_recorded().skip(1) {
+        let root = temporary()?;
+        copy(&recording(release, "read-back"), root.path())?;
+        let file = root.path().join("state/read-back/music.yaml");
+        let stored = yaml(&file)?["state"].take();
+        let read_at = stored["sampled"]["odin:/srv/music"].as_u64().context("no sample")?;
+        write(&file, &moved(&tree::read(&file)?, read_at))?;
+        let once = Program::new("exporter", program(EXPORTER)?).within(root.path()).env("PASSWORD", "fixture");
+        let once = once.args(["once", "--role=backup", "--config=exporter.yaml", "--state-dir=state", "--root=."]);
+        let page = once.run(DEFAULT_TIMEOUT)?;
+        assert!(page.contains(r#"backup_damaged{target="music"} 0"#), "{release}: {page}");
+        // Each read-back draws a new seed.
+        assert_eq!(yaml(&file)?["state"]["seed"], stored["seed"], "{release}");
+    }
+    Ok(())
+}
