@@ -1,7 +1,7 @@
 //! Cost of a page: 500 series in 25 families, as a small server has them.
 //!
-//! `cargo bench --bench encode`. Instruction counts, which a busy machine does not blur, are taken by
-//! `benches/side_by_side` with the real program.
+//! `cargo bench --bench encode`. Instruction counts, which a busy machine does not blur, are taken
+//! by `benches/side_by_side` with the real program.
 
 use std::hint::black_box;
 
@@ -37,7 +37,9 @@ fn take() -> Snapshot {
 fn page(criterion: &mut Criterion) {
     let (one, other) = (take(), Snapshot::default());
     let mut buffer = String::new();
-    criterion.bench_function("snapshot of 500 series", |bench| bench.iter(|| black_box(take())));
+    criterion.bench_function("snapshot of 500 series", |bench| {
+        bench.iter(|| black_box(take()))
+    });
     criterion.bench_function("page of 500 series", |bench| {
         bench.iter(|| {
             buffer.clear();

@@ -1,14 +1,17 @@
-//! The cost of an alert storm, 500 groups of 20 alerts: parse a webhook, apply it, select the next notification, render it. And the
-//! cost of one webhook with 20,000 alerts.
-#![expect(clippy::unwrap_used, reason = "a benchmark may panic if its input is wrong")]
+//! The cost of an alert storm, 500 groups of 20 alerts: parse a webhook, apply it, select the next
+//! notification, render it. And the cost of one webhook with 20,000 alerts.
+#![expect(
+    clippy::unwrap_used,
+    reason = "a benchmark may panic if its input is wrong"
+)]
 
 use std::collections::BTreeMap;
 use std::hint::black_box;
 
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
 use gjallarhorn_engine::{
-    Capabilities, DeliveryId, Engine, Event, Limits, Next, Notification, Policy, Target, TargetName, Timestamp,
-    Webhook, parse,
+    Capabilities, DeliveryId, Engine, Event, Limits, Next, Notification, Policy, Target,
+    TargetName, Timestamp, Webhook, parse,
 };
 
 const GROUPS: usize = 500;
@@ -35,7 +38,11 @@ fn body(group: usize, alerts: usize) -> String {
 }
 
 fn received(webhook: Webhook) -> Event {
-    Event::Received { source: "am".to_owned(), delivery: DeliveryId("1".to_owned()), webhook: Box::new(webhook) }
+    Event::Received {
+        source: "am".to_owned(),
+        delivery: DeliveryId("1".to_owned()),
+        webhook: Box::new(webhook),
+    }
 }
 
 fn phone() -> TargetName {
@@ -44,13 +51,29 @@ fn phone() -> TargetName {
 
 /// An engine that has received the whole storm and sent nothing.
 fn storm() -> Engine {
-    let can = Capabilities { edit: false, thread: true, ..Capabilities::default() };
-    let mail = Target { can, ..Target::default() };
-    let targets = BTreeMap::from([(phone(), Target::default()), (TargetName("mail".to_owned()), mail)]);
-    let mut engine = Engine::new(Policy { targets, ..Policy::default() });
+    let can = Capabilities {
+        edit: false,
+        thread: true,
+        ..Capabilities::default()
+    };
+    let mail = Target {
+        can,
+        ..Target::default()
+    };
+    let targets = BTreeMap::from([
+        (phone(), Target::default()),
+        (TargetName("mail".to_owned()), mail),
+    ]);
+    let mut engine = Engine::new(Policy {
+        targets,
+        ..Policy::default()
+    });
     engine.apply(Timestamp(START.0 - 1_000_000), &engine.configured());
     for group in 0..GROUPS {
-        engine.apply(START, &received(parse(body(group, ALERTS).as_bytes(), &Limits::default()).unwrap()));
+        engine.apply(
+            START,
+            &received(parse(body(group, ALERTS).as_bytes(), &Limits::default()).unwrap()),
+        );
     }
     engine
 }
@@ -72,16 +95,27 @@ fn benchmarks(criterion: &mut Criterion) {
     criterion.bench_function("apply a repeat among 500 groups", |bencher| {
         bencher.iter(|| engine.apply(START, black_box(&again)));
     });
-    criterion.bench_function("next among 500 groups", |bencher| bencher.iter(|| engine.next(&phone(), START)));
-    criterion.bench_function("wake_at of 500 groups", |bencher| bencher.iter(|| engine.wake_at()));
-    criterion.bench_function("checkpoint of 500 groups", |bencher| bencher.iter(|| engine.checkpoint().len()));
+    criterion.bench_function("next among 500 groups", |bencher| {
+        bencher.iter(|| engine.next(&phone(), START))
+    });
+    criterion.bench_function("wake_at of 500 groups", |bencher| {
+        bencher.iter(|| engine.wake_at())
+    });
+    criterion.bench_function("checkpoint of 500 groups", |bencher| {
+        bencher.iter(|| engine.checkpoint().len())
+    });
     let huge = received(parse(body(0, 20_000).as_bytes(), &Limits::default()).unwrap());
     criterion.bench_function("apply a webhook of 20,000 alerts", |bencher| {
-        bencher.iter_batched(single, |mut engine| engine.apply(START, black_box(&huge)), BatchSize::LargeInput);
+        bencher.iter_batched(
+            single,
+            |mut engine| engine.apply(START, black_box(&huge)),
+            BatchSize::LargeInput,
+        );
     });
     let digest = send(&engine);
-    criterion
-        .bench_function("render a digest of 5000 alerts", |bencher| bencher.iter(|| engine.draft(&digest).discord()));
+    criterion.bench_function("render a digest of 5000 alerts", |bencher| {
+        bencher.iter(|| engine.draft(&digest).discord())
+    });
     let one = single();
     let main_message = send(&one);
     criterion.bench_function("render a main message of 20 alerts", |bencher| {
@@ -92,9 +126,15 @@ fn benchmarks(criterion: &mut Criterion) {
 /// An engine with one group.
 fn single() -> Engine {
     let targets = BTreeMap::from([(phone(), Target::default())]);
-    let mut engine = Engine::new(Policy { targets, ..Policy::default() });
+    let mut engine = Engine::new(Policy {
+        targets,
+        ..Policy::default()
+    });
     engine.apply(Timestamp(START.0 - 1_000_000), &engine.configured());
-    engine.apply(START, &received(parse(body(1, ALERTS).as_bytes(), &Limits::default()).unwrap()));
+    engine.apply(
+        START,
+        &received(parse(body(1, ALERTS).as_bytes(), &Limits::default()).unwrap()),
+    );
     engine
 }
 

@@ -1,4 +1,5 @@
-//! Sets `GJALLARHORN_VERSION` to the version and the commit, for `--version`. Compresses the rules and dashboards.
+//! Sets `GJALLARHORN_VERSION` to the version and the commit, for `--version`. Compresses the rules
+//! and dashboards.
 
 use std::fs;
 use std::io::{self, Write as _};
@@ -12,28 +13,47 @@ use flate2::write::GzEncoder;
 const ARCHIVED: &str = include_str!("commit");
 
 fn main() -> io::Result<()> {
-    let commit = if ARCHIVED.starts_with('$') { checked_out() } else { Some(ARCHIVED.to_owned()) };
-    let commit = commit.as_deref().and_then(|commit| commit.get(..8)).unwrap_or("unknown commit");
-    println!("cargo::rustc-env=GJALLARHORN_VERSION={} ({commit})", env!("CARGO_PKG_VERSION"));
+    let commit = if ARCHIVED.starts_with('$') {
+        checked_out()
+    } else {
+        Some(ARCHIVED.to_owned())
+    };
+    let commit = commit
+        .as_deref()
+        .and_then(|commit| commit.get(..8))
+        .unwrap_or("unknown commit");
+    println!(
+        "cargo::rustc-env=GJALLARHORN_VERSION={} ({commit})",
+        env!("CARGO_PKG_VERSION")
+    );
     pack("rules", &["essential", "house", "optional"], "yaml")?;
     pack("dashboards", &["."], "json")
 }
 
-/// Writes `TOP.gz` for `src/packed.rs`: the directory, name and text of each file, with a zero byte after each of the three.
+/// Writes `TOP.gz` for `src/packed.rs`: the directory, name and text of each file, with a zero byte
+/// after each of the three.
 #[expect(clippy::disallowed_methods, reason = "a build reads its own sources")]
 fn pack(top: &str, directories: &[&str], ending: &str) -> io::Result<()> {
     let out = std::env::var("OUT_DIR").map_err(io::Error::other)?;
-    let mut packed = GzEncoder::new(fs::File::create(format!("{out}/{top}.gz"))?, Compression::default());
+    let mut packed = GzEncoder::new(
+        fs::File::create(format!("{out}/{top}.gz"))?,
+        Compression::default(),
+    );
     for directory in directories {
         let source = format!("../../{top}/{directory}");
         println!("cargo::rerun-if-changed={source}");
-        let mut paths: Vec<PathBuf> =
-            fs::read_dir(source)?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?;
+        let mut paths: Vec<PathBuf> = fs::read_dir(source)?
+            .map(|entry| Ok(entry?.path()))
+            .collect::<io::Result<_>>()?;
         paths.retain(|path| path.extension().is_some_and(|found| found == ending));
         paths.sort();
         for path in paths {
             let name = path.file_stem().unwrap_or_default().display();
-            write!(packed, "{directory}\0{name}\0{}\0", fs::read_to_string(&path)?)?;
+            write!(
+                packed,
+                "{directory}\0{name}\0{}\0",
+                fs::read_to_string(&path)?
+            )?;
         }
     }
     packed.finish().map(drop)
@@ -48,8 +68,16 @@ fn checked_out() -> Option<String> {
     git(&["HEAD"])
 }
 
-/// `git rev-parse` in this project's own repository, never in one that a copy of the sources lies in.
+/// `git rev-parse` in this project's own repository, never in one that a copy of the sources lies
+/// in.
 fn git(arguments: &[&str]) -> Option<String> {
-    let output = Command::new("git").args(["--git-dir", "../../.git", "rev-parse"]).args(arguments).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    let output = Command::new("git")
+        .args(["--git-dir", "../../.git", "rev-parse"])
+        .args(arguments)
+        .output()
+        .ok()?;
+    output
+        .status
+        .success()
+        .then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }

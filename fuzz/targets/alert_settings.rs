@@ -6,6 +6,9 @@ use gjallarhorn_router::alerts::{Source, list};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     if let Ok(source) = Source::parse(text) {
-        assert!(list::changes(&source).is_ok() && source.rule_files().is_ok(), "accepted settings give no rules");
+        assert!(
+            list::changes(&source).is_ok() && source.rule_files().is_ok(),
+            "accepted settings give no rules"
+        );
     }
 });

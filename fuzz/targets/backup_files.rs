@@ -1,4 +1,5 @@
-//! Files that backup jobs leave: the record of a run, a canary, and names with their dates and patterns.
+//! Files that backup jobs leave: the record of a run, a canary, and names with their dates and
+//! patterns.
 
 #![no_main]
 
@@ -9,15 +10,27 @@ use gjallarhorn_role_backup::parse::{canary, file_name, run::Run, zfs_mounts};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = canary::time(bytes);
-    let _ = zfs_mounts::mounted(bytes).chain(zfs_mounts::in_fstab(bytes)).count();
-    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let _ = zfs_mounts::mounted(bytes)
+        .chain(zfs_mounts::in_fstab(bytes))
+        .count();
+    let Ok(text) = std::str::from_utf8(bytes) else {
+        return;
+    };
     if let Some(run) = Run::parse(text) {
         let _ = run.problem();
         let again = Run::parse(&run.first_lines());
-        assert_eq!(again.map(|run| run.event), Some(run.event), "what was read is written so that it reads the same");
+        assert_eq!(
+            again.map(|run| run.event),
+            Some(run.event),
+            "what was read is written so that it reads the same"
+        );
     }
     let (format, name) = text.split_once('\n').unwrap_or(("%Y-%m-%d", text));
-    let _ = (SeriesName::of(name), dated_folder(name), file_name::is_no_backup(name));
+    let _ = (
+        SeriesName::of(name),
+        dated_folder(name),
+        file_name::is_no_backup(name),
+    );
     if let (Ok(format), Ok(zone)) = (DatedName::new(format), time_zone("UTC"))
         && let Some(Some(period)) = format.read(name, &zone)
     {

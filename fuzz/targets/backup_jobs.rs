@@ -8,11 +8,16 @@ use gjallarhorn_role_backup::parse::shell::{Variables, commands};
 use gjallarhorn_role_backup::parse::{calendar, crontab};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let Ok(text) = std::str::from_utf8(bytes) else {
+        return;
+    };
     commands(text, &mut Variables::default(), |words, variables| {
         let arguments = find(words).map_or(words, |(_, arguments)| arguments);
         let address = repository(arguments, variables).map(|repository| repository.address);
-        assert!(address.is_none_or(|address| !address.contains('@')), "a user or a password is left");
+        assert!(
+            address.is_none_or(|address| !address.contains('@')),
+            "a user or a password is left"
+        );
         let _ = (recorded_as(words), Origin::of(words));
     });
     for has_user in [false, true] {

@@ -1,4 +1,5 @@
-//! The responses of Slack and Telegram, with each kind of status, a message of Discord, and those of Prometheus for a graph.
+//! The responses of Slack and Telegram, with each kind of status, a message of Discord, and those
+//! of Prometheus for a graph.
 
 #![no_main]
 
@@ -13,8 +14,14 @@ const KEY: &str = "planted-key";
 
 fn check(failure: &Outcome) {
     let (word, reason, _) = outcome_words(failure);
-    assert!(word != "delivered" && reason.len() < 1200, "a failure is one, and has a short reason");
-    assert!(!reason.contains(KEY) && !reason.contains(char::is_control), "a reason is fit for a log");
+    assert!(
+        word != "delivered" && reason.len() < 1200,
+        "a failure is one, and has a short reason"
+    );
+    assert!(
+        !reason.contains(KEY) && !reason.contains(char::is_control),
+        "a reason is fit for a log"
+    );
 }
 
 libfuzzer_sys::fuzz_target!(|body: &[u8]| {
@@ -22,12 +29,17 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
         match slack::read(status, str::from_utf8(body).ok(), body, status == 200) {
             Ok(json) => {
                 assert_eq!(status, 200);
-                MessageId::of(&json).inspect(|id| assert_eq!(MessageId::parse(&id.stored()), Some(*id)));
+                MessageId::of(&json)
+                    .inspect(|id| assert_eq!(MessageId::parse(&id.stored()), Some(*id)));
             }
             Err(failure) => check(&failure),
         }
         match telegram::read(status, body, KEY) {
-            Reply::Done(result) => assert!(telegram::chats(&result).iter().all(|(_, name)| name.len() <= 800)),
+            Reply::Done(result) => assert!(
+                telegram::chats(&result)
+                    .iter()
+                    .all(|(_, name)| name.len() <= 800)
+            ),
             Reply::Moved(_) => {}
             Reply::Failed(failure) => check(&failure),
         }

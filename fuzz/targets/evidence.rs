@@ -1,4 +1,5 @@
-//! The annotation `evidence` of an alert and of the Watchdog alert, and what the engine makes of it.
+//! The annotation `evidence` of an alert and of the Watchdog alert, and what the engine makes of
+//! it.
 
 #![no_main]
 
@@ -6,10 +7,17 @@ use gjallarhorn_engine::{Alert, DeliveryId, Engine, Event, Policy, Status, Times
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let text = String::from_utf8_lossy(bytes);
-    let (mut engine, mut now) = (Engine::new(Policy::default()), Timestamp::from_secs(1_766_686_200));
+    let (mut engine, mut now) = (
+        Engine::new(Policy::default()),
+        Timestamp::from_secs(1_766_686_200),
+    );
     engine.apply(now, &engine.configured());
     for (name, status, evidence) in [
-        ("A", Status::Firing, "fault 1766686200 1766686200 A/critical/odin"),
+        (
+            "A",
+            Status::Firing,
+            "fault 1766686200 1766686200 A/critical/odin",
+        ),
         ("Watchdog", Status::Firing, &text),
         ("A", Status::Firing, &text),
         ("A", Status::Resolved, &text),
@@ -17,13 +25,35 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     ] {
         let labels = [("alertname".to_owned(), name.to_owned())].into();
         let annotations = [("evidence".to_owned(), evidence.to_owned())].into();
-        let alert = Alert { status, labels, annotations, fingerprint: name.to_owned(), ..Alert::default() };
-        let webhook = Box::new(Webhook { alerts: vec![alert], ..Webhook::default() });
-        engine.apply(now, &Event::Received { source: "fuzz".to_owned(), delivery: DeliveryId::default(), webhook });
+        let alert = Alert {
+            status,
+            labels,
+            annotations,
+            fingerprint: name.to_owned(),
+            ..Alert::default()
+        };
+        let webhook = Box::new(Webhook {
+            alerts: vec![alert],
+            ..Webhook::default()
+        });
+        engine.apply(
+            now,
+            &Event::Received {
+                source: "fuzz".to_owned(),
+                delivery: DeliveryId::default(),
+                webhook,
+            },
+        );
         now = Timestamp(now.0 + 310_000);
         engine.apply(now, &Event::Clock);
-        assert!(engine.wake_at().is_none_or(|at| at > now), "the event loop would never rest");
+        assert!(
+            engine.wake_at().is_none_or(|at| at > now),
+            "the event loop would never rest"
+        );
         assert!(engine.firing_groups().len() <= 1);
     }
-    assert!(Engine::restore(Policy::default(), &engine.checkpoint()).is_ok(), "a restart would lose the state");
+    assert!(
+        Engine::restore(Policy::default(), &engine.checkpoint()).is_ok(),
+        "a restart would lose the state"
+    );
 });

@@ -11,6 +11,11 @@ use gjallarhorn_zfs::parse::kstat;
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = kstat::state(bytes);
     let _ = kstat::syncing(bytes, Duration::from_secs(1_000_000));
-    let _ = (Udev::parse(bytes), Layout::parse(bytes), serial_of_page(bytes));
-    let _ = Counters::parse(&String::from_utf8_lossy(bytes)).map(|counters| counters.number("hits"));
+    let _ = (
+        Udev::parse(bytes),
+        Layout::parse(bytes),
+        serial_of_page(bytes),
+    );
+    let _ =
+        Counters::parse(&String::from_utf8_lossy(bytes)).map(|counters| counters.number("hits"));
 });

@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use gjallarhorn_role_backup::model::{Expectation, Reading, Schedule, Status};
 use gjallarhorn_role_backup::parse::kubernetes::velero::Installation;
-use gjallarhorn_role_backup::parse::kubernetes::{claims, cronjobs, kubeconfig, page, refusal, volumesnapshots};
+use gjallarhorn_role_backup::parse::kubernetes::{
+    claims, cronjobs, kubeconfig, page, refusal, volumesnapshots,
+};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::de::DeserializeOwned;
@@ -26,13 +28,24 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         "one item for each Schedule, and one for the others"
     );
     judge(&velero);
-    judge(&cronjobs::reading(&objects(bytes), &objects(bytes), &TimeZone::UTC));
+    judge(&cronjobs::reading(
+        &objects(bytes),
+        &objects(bytes),
+        &TimeZone::UTC,
+    ));
     judge(&volumesnapshots::reading_with(&objects(bytes), &listed));
     if let Ok(text) = std::str::from_utf8(bytes) {
         let zone = TimeZone::UTC;
-        let _ = (Schedule::parse(text, &zone), Schedule::of_kubernetes(text, &zone), Schedule::of_kopia(text, &zone));
+        let _ = (
+            Schedule::parse(text, &zone),
+            Schedule::of_kubernetes(text, &zone),
+            Schedule::of_kopia(text, &zone),
+        );
     }
-    let _ = (refusal(bytes), std::str::from_utf8(bytes).map(kubeconfig::parse));
+    let _ = (
+        refusal(bytes),
+        std::str::from_utf8(bytes).map(kubeconfig::parse),
+    );
 });
 
 fn objects<T: DeserializeOwned>(bytes: &[u8]) -> Vec<T> {
@@ -43,7 +56,14 @@ fn judge(reading: &Reading) {
     for item in reading.items.values() {
         let schedule = item.schedule.clone().unwrap_or(Schedule::Unscheduled);
         let since = Timestamp::UNIX_EPOCH;
-        let status = Status::of(item, &Expectation { schedule, grace: Duration::from_secs(7200), since });
+        let status = Status::of(
+            item,
+            &Expectation {
+                schedule,
+                grace: Duration::from_secs(7200),
+                since,
+            },
+        );
         assert!(status.count.is_none_or(|count| count <= item.backups.len()));
     }
 }

@@ -7,5 +7,8 @@ use gjallarhorn_role_backup::parse::restic::index;
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let mut blobs = 0;
     let _ = index::read(bytes, &mut |_, _| blobs += 1);
-    assert!(bytes.first() == Some(&2) || blobs * 64 <= bytes.len(), "each blob is handed over once");
+    assert!(
+        bytes.first() == Some(&2) || blobs * 64 <= bytes.len(),
+        "each blob is handed over once"
+    );
 });

@@ -5,6 +5,7 @@
 use gjallarhorn_role_backup::parse::restic::KeyFile;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    // Testing a password takes what the file asks for, within limits; so only the form is read here.
+    // Testing a password takes what the file asks for, within limits; so only the form is read
+    // here.
     let _ = KeyFile::parse(bytes);
 });

@@ -1,5 +1,5 @@
-//! The JSON of a snapshot or a lock in a restic repository, up to the name of its item and its excludes; and the answers of a kopia
-//! server.
+//! The JSON of a snapshot or a lock in a restic repository, up to the name of its item and its
+//! excludes; and the answers of a kopia server.
 
 #![no_main]
 
@@ -9,20 +9,33 @@ use gjallarhorn_role_backup::parse::restic::{Group, Lock, Snapshot};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = Lock::parse(bytes);
-    let _ = serde_json::from_slice(bytes).map(|sources: Sources| sources.reading(&jiff::tz::TimeZone::UTC));
-    let _ = serde_json::from_slice(bytes).map(|status: Status| format!("{:?}", status.repository()));
-    let Ok(snapshot) = Snapshot::parse(bytes) else { return };
+    let _ = serde_json::from_slice(bytes)
+        .map(|sources: Sources| sources.reading(&jiff::tz::TimeZone::UTC));
+    let _ =
+        serde_json::from_slice(bytes).map(|status: Status| format!("{:?}", status.repository()));
+    let Ok(snapshot) = Snapshot::parse(bytes) else {
+        return;
+    };
     for written in [None, Some(snapshot.time)] {
         let backup = snapshot.backup(written);
-        assert!(backup.finished >= backup.data_time(), "no backup ends before it starts");
+        assert!(
+            backup.finished >= backup.data_time(),
+            "no backup ends before it starts"
+        );
     }
-    let excludes = Excludes { patterns: snapshot.excludes.clone(), ..Excludes::default() };
+    let excludes = Excludes {
+        patterns: snapshot.excludes.clone(),
+        ..Excludes::default()
+    };
     if let [root, path, ..] = snapshot.paths.as_slice() {
         let _ = excludes.leave_out(root, path);
     }
     let _ = (snapshot.is_stream(), snapshot.is_first());
     let has_paths = !snapshot.paths.is_empty();
     let group = Group::of(snapshot);
-    assert!(group.to_string().len() < 80, "a name is short enough for a phone");
+    assert!(
+        group.to_string().len() < 80,
+        "a name is short enough for a phone"
+    );
     assert_eq!(group.covers(&group), has_paths);
 });

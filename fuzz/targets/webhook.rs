@@ -7,9 +7,19 @@ use gjallarhorn_engine::webhook::{Limits, parse};
 use gjallarhorn_engine::{Timestamp, preview};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let Ok(webhook) = parse(bytes, &Limits::default()) else { return };
-    let Some(shown) = preview(&webhook, "fuzz", Timestamp::default()) else { return };
+    let Ok(webhook) = parse(bytes, &Limits::default()) else {
+        return;
+    };
+    let Some(shown) = preview(&webhook, "fuzz", Timestamp::default()) else {
+        return;
+    };
     let DiscordMessage { content, .. } = shown.discord;
-    assert!(content.encode_utf16().count() <= 2000, "Discord refuses a longer message");
-    assert!(!shown.mail.subject.contains(['\r', '\n']), "a line break would add a mail header");
+    assert!(
+        content.encode_utf16().count() <= 2000,
+        "Discord refuses a longer message"
+    );
+    assert!(
+        !shown.mail.subject.contains(['\r', '\n']),
+        "a line break would add a mail header"
+    );
 });

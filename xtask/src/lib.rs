@@ -1,4 +1,5 @@
-//! The generators behind `cargo xtask generate`. Each one returns a [`Generated`], which the command writes and the tests compare.
+//! The generators behind `cargo xtask generate`. Each one returns a [`Generated`], which the
+//! command writes and the tests compare.
 //!
 //! - [`rule_files`]: the rule files, from `rules/source`.
 //! - [`dashboards`]: the JSON for Grafana, from `dashboards/source`.
@@ -24,6 +25,12 @@ pub use generated::Generated;
 /// When a source cannot be read or is not valid.
 pub fn rule_files(root: &Path) -> Result<Generated> {
     let rules = root.join("rules");
-    let folders = gjallarhorn_rules::SETS.iter().map(|set| (rules.join(set), ".yaml")).collect();
-    Ok(Generated { files: gjallarhorn_rules::compile_all(&rules)?, folders })
+    let folders = gjallarhorn_rules::SETS
+        .iter()
+        .map(|set| (rules.join(set), ".yaml"))
+        .collect();
+    Ok(Generated {
+        files: gjallarhorn_rules::compile_all(&rules)?,
+        folders,
+    })
 }

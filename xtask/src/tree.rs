@@ -14,8 +14,9 @@ const LEFT_OUT: &[&str] = &["target", ".git", ".state", "dist", "node_modules"];
 /// # Errors
 /// When a folder cannot be read.
 pub fn files(root: &Path, ending: &str) -> Result<Vec<PathBuf>> {
-    let is_wanted =
-        |file: &PathBuf| file.to_string_lossy().ends_with(ending) && file.iter().all(|part| part != "fixtures");
+    let is_wanted = |file: &PathBuf| {
+        file.to_string_lossy().ends_with(ending) && file.iter().all(|part| part != "fixtures")
+    };
     Ok(with_fixtures(root)?.into_iter().filter(is_wanted).collect())
 }
 
@@ -27,7 +28,9 @@ pub fn with_fixtures(root: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut open = vec![root.to_path_buf()];
     while let Some(folder) = open.pop() {
-        for entry in std::fs::read_dir(&folder).with_context(|| format!("list {}", folder.display()))? {
+        for entry in
+            std::fs::read_dir(&folder).with_context(|| format!("list {}", folder.display()))?
+        {
             let entry = entry?;
             let name = entry.file_name().to_string_lossy().into_owned();
             if entry.file_type()?.is_dir() {

@@ -24,16 +24,24 @@ impl Alert {
     /// The same alert, over.
     #[must_use]
     pub fn over(&self, ends_at: &str) -> Self {
-        Self { ends_at: Some(ends_at.to_owned()), ..self.clone() }
+        Self {
+            ends_at: Some(ends_at.to_owned()),
+            ..self.clone()
+        }
     }
 
     /// Alertmanager's fingerprint: a hash of the labels. Any stable hash will do for a receiver.
     #[must_use]
     pub fn fingerprint(&self) -> String {
-        let pairs = self.labels.iter().flat_map(|(name, value)| [name.as_bytes(), &[0xff], value.as_bytes(), &[0xff]]);
+        let pairs = self
+            .labels
+            .iter()
+            .flat_map(|(name, value)| [name.as_bytes(), &[0xff], value.as_bytes(), &[0xff]]);
         let hash = pairs
             .flatten()
-            .fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| (sum ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3));
+            .fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| {
+                (sum ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
+            });
         format!("{hash:016x}")
     }
 
@@ -52,9 +60,19 @@ impl Alert {
 #[must_use]
 pub fn body(alerts: &[Alert]) -> Vec<u8> {
     let firing = alerts.iter().any(|alert| alert.ends_at.is_none());
-    let group = |name: &str| alerts.first().and_then(|first| first.labels.get(name)).cloned().unwrap_or_default();
+    let group = |name: &str| {
+        alerts
+            .first()
+            .and_then(|first| first.labels.get(name))
+            .cloned()
+            .unwrap_or_default()
+    };
     let labels = json!({ "alertname": group("alertname"), "instance": group("instance") });
-    let key = format!("{{}}:{{alertname=\"{}\", instance=\"{}\"}}", group("alertname"), group("instance"));
+    let key = format!(
+        "{{}}:{{alertname=\"{}\", instance=\"{}\"}}",
+        group("alertname"),
+        group("instance")
+    );
     let body = json!({
         "version": "4", "groupKey": key, "truncatedAlerts": 0, "status": if firing { "firing" } else { "resolved" },
         "receiver": "gjallarhorn", "groupLabels": labels, "commonLabels": labels, "commonAnnotations": {},

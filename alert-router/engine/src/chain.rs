@@ -1,4 +1,5 @@
-//! What the router finds when it asks Alertmanager and Prometheus whether an alert could get through.
+//! What the router finds when it asks Alertmanager and Prometheus whether an alert could get
+//! through.
 
 use serde::{Deserialize, Serialize};
 
@@ -24,7 +25,10 @@ pub enum ChainBreak {
 
 /// Whether a Watchdog alert is that of this project's rules. That of 0.1.0 has no evidence.
 pub fn is_our_watchdog(alert: &Alert) -> bool {
-    alert.annotations.get("runbook_url").is_some_and(|url| url.contains("/runbooks/Watchdog"))
+    alert
+        .annotations
+        .get("runbook_url")
+        .is_some_and(|url| url.contains("/runbooks/Watchdog"))
         || Report::of(alert).is_some()
 }
 
@@ -40,14 +44,24 @@ const FINDINGS: [(&str, Option<ChainBreak>); 6] = [
     ("no_watchdog", Some(ChainBreak::NoWatchdog)),
 ];
 
-/// The event for a finding about a sender. Its alert has no name and no evidence, so earlier releases ignore it.
+/// The event for a finding about a sender. Its alert has no name and no evidence, so earlier
+/// releases ignore it.
 pub(crate) fn event(sender: &str, found: Option<ChainBreak>) -> Event {
     let words = FINDINGS.iter().filter(|(_, finding)| *finding == found);
-    let labels = words.map(|(word, _)| (LABEL.to_owned(), (*word).to_owned())).collect();
-    Event::Reported { source: sender.to_owned(), watchdog: Box::new(Alert { labels, ..Alert::default() }) }
+    let labels = words
+        .map(|(word, _)| (LABEL.to_owned(), (*word).to_owned()))
+        .collect();
+    Event::Reported {
+        source: sender.to_owned(),
+        watchdog: Box::new(Alert {
+            labels,
+            ..Alert::default()
+        }),
+    }
 }
 
-/// Whether the alert of an [`Event::Reported`] is a finding. A Watchdog alert has a name, and may have any other label.
+/// Whether the alert of an [`Event::Reported`] is a finding. A Watchdog alert has a name, and may
+/// have any other label.
 pub(crate) fn is_finding(alert: &Alert) -> bool {
     alert.labels.keys().eq([LABEL])
 }

@@ -1,4 +1,5 @@
-//! Advice names the commands of the Debian packages. Another installation, such as the Helm chart, says what replaces them.
+//! Advice names the commands of the Debian packages. Another installation, such as the Helm chart,
+//! says what replaces them.
 
 use serde::Deserialize;
 

@@ -92,9 +92,11 @@ pub enum DecisionKind {
     Unknown,
     /// A group that was unknown has fresh data again.
     KnownAgain,
-    /// The episode ends without a recovery: what it was about is gone. [`DecisionKind::Closed`] follows.
+    /// The episode ends without a recovery: what it was about is gone. [`DecisionKind::Closed`]
+    /// follows.
     Removed,
-    /// The episode ends without a recovery: Prometheus says nothing about it any more. [`DecisionKind::Closed`] follows.
+    /// The episode ends without a recovery: Prometheus says nothing about it any more.
+    /// [`DecisionKind::Closed`] follows.
     NoLongerReported,
 }
 
@@ -105,7 +107,13 @@ pub(crate) struct DecisionLog(Vec<Decision>);
 impl DecisionLog {
     /// Adds a decision. The returned entry is used to add what it is about.
     pub(crate) fn record(&mut self, what: DecisionKind, reason: impl Into<String>) -> Entry<'_> {
-        self.0.push(Decision { what, group: None, target: None, alerts: Vec::new(), reason: reason.into() });
+        self.0.push(Decision {
+            what,
+            group: None,
+            target: None,
+            alerts: Vec::new(),
+            reason: reason.into(),
+        });
         let last = self.0.len() - 1;
         Entry(&mut self.0[last])
     }

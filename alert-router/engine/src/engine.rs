@@ -56,7 +56,8 @@ pub struct TargetStatus {
     pub consecutive_failures: u32,
     /// Why the target was stopped, or why the last attempt failed.
     pub reason: Option<String>,
-    /// Whether it was stopped, because it is gone or refuses the credential. It is tried again once an hour.
+    /// Whether it was stopped, because it is gone or refuses the credential. It is tried again once
+    /// an hour.
     pub stopped: bool,
     /// Whether a notification is in flight.
     pub in_flight: bool,
@@ -87,7 +88,8 @@ pub struct ReportedGroup {
 pub struct ReportedAlert {
     /// Its key.
     pub key: AlertKey,
-    /// The start that the sender last gave it. After a restart of Prometheus that is later than the one in the key.
+    /// The start that the sender last gave it. After a restart of Prometheus that is later than the
+    /// one in the key.
     pub starts_at: Timestamp,
     /// The `externalURL` of its webhook.
     pub origin: String,
@@ -104,9 +106,14 @@ pub struct ReportedAlert {
 }
 
 impl Engine {
-    /// A new engine. Apply [`Engine::configured`] at once, so that alerts that fired before are combined into one message.
+    /// A new engine. Apply [`Engine::configured`] at once, so that alerts that fired before are
+    /// combined into one message.
     pub fn new(policy: Policy) -> Self {
-        Self { policy, commands: Commands::default(), state: State::default() }
+        Self {
+            policy,
+            commands: Commands::default(),
+            state: State::default(),
+        }
     }
 
     /// Changes the policy. The state is kept. Apply [`Engine::configured`] next.
@@ -116,7 +123,8 @@ impl Engine {
         self.state.rebuild_inhibitions(&self.policy);
     }
 
-    /// Sets the commands that the router's own alerts name from now on. They are not part of a checkpoint.
+    /// Sets the commands that the router's own alerts name from now on. They are not part of a
+    /// checkpoint.
     #[must_use]
     pub fn with_commands(self, commands: Commands) -> Self {
         Self { commands, ..self }
@@ -125,7 +133,10 @@ impl Engine {
     /// The event that announces the targets and senders of the policy.
     pub fn configured(&self) -> Event {
         let targets = self.policy.targets.keys().cloned().collect();
-        Event::Configured { targets, senders: self.policy.expected_senders().cloned().collect() }
+        Event::Configured {
+            targets,
+            senders: self.policy.expected_senders().cloned().collect(),
+        }
     }
 
     /// The current policy.
@@ -138,25 +149,26 @@ impl Engine {
         apply::apply(&mut self.state, &self.policy, &self.commands, at, event)
     }
 
-    /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because the router that wrote it had none.
+    /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because
+    /// the router that wrote it had none.
     pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
         self.state.apply_format_1(&self.policy, at, event)
     }
 
-    /// Makes the engine believe every end, as earlier releases did, until the next [`Event::Configured`]. This is for the replay of
-    /// their events.
+    /// Makes the engine believe every end, as earlier releases did, until the next
+    /// [`Event::Configured`]. This is for the replay of their events.
     pub fn believe_every_end(&mut self) {
         self.state.knows_unknown = false;
     }
 
-    /// Makes the next [`Event::Configured`] take the warnings that fire as named. This is for the replay of the events of releases that
-    /// sent no message about a warning that joined a group.
+    /// Makes the next [`Event::Configured`] take the warnings that fire as named. This is for the
+    /// replay of the events of releases that sent no message about a warning that joined a group.
     pub fn take_warnings_as_named(&mut self) {
         self.state.names_warnings = false;
     }
 
-    /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that its sender tries again, and apply
-    /// [`Event::TableFull`] unless [`Engine::is_full`].
+    /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that
+    /// its sender tries again, and apply [`Event::TableFull`] unless [`Engine::is_full`].
     pub fn has_room(&self, source: &str, webhook: &Webhook) -> bool {
         self.state.has_room(source, webhook, &self.policy)
     }
@@ -171,19 +183,33 @@ impl Engine {
         plan::next(&self.state, &self.policy, target, now, self.policy.storm)
     }
 
-    /// The same for a target that accepts only few more messages: all notifications of a kind are combined into one.
+    /// The same for a target that accepts only few more messages: all notifications of a kind are
+    /// combined into one.
     #[deprecated(since = "0.3.0", note = "use `next_beside` with `combine`")]
     pub fn next_combined(&self, target: &TargetName, now: Timestamp) -> Next {
         plan::next(&self.state, &self.policy, target, now, 1)
     }
 
-    /// The same as [`Engine::next`], for a router that may have a partner. `combine` joins all notifications of a kind. `view` is
-    /// `None` unless the partner was asked within the last seconds; nothing is sent then.
-    pub fn next_beside(&self, target: &TargetName, now: Timestamp, combine: bool, view: Option<&PartnerView>) -> Next {
-        partner::next(&self.state, &self.policy, (target, now, if combine { 1 } else { self.policy.storm }), view)
+    /// The same as [`Engine::next`], for a router that may have a partner. `combine` joins all
+    /// notifications of a kind. `view` is `None` unless the partner was asked within the last
+    /// seconds; nothing is sent then.
+    pub fn next_beside(
+        &self,
+        target: &TargetName,
+        now: Timestamp,
+        combine: bool,
+        view: Option<&PartnerView>,
+    ) -> Next {
+        partner::next(
+            &self.state,
+            &self.policy,
+            (target, now, if combine { 1 } else { self.policy.storm }),
+            view,
+        )
     }
 
-    /// The answer to a partner. Leave out the groups if it has got them, and no event was applied since.
+    /// The answer to a partner. Leave out the groups if it has got them, and no event was applied
+    /// since.
     pub fn report(&self, now: Timestamp, with_groups: bool) -> PartnerReport {
         partner::report(&self.state, &self.policy, now, with_groups)
     }
@@ -191,25 +217,41 @@ impl Engine {
     /// The event that follows from the partner's last answer, if any.
     pub fn learn(&self, view: &PartnerView) -> Option<Event> {
         let learned: Learned = partner::learn(&self.state, &self.policy, view)?;
-        Some(Event::Learned { learned: Box::new(learned) })
+        Some(Event::Learned {
+            learned: Box::new(learned),
+        })
     }
 
-    /// The event that follows from asking Alertmanager for this project's Watchdog alert, if any. Ask about twice a minute.
+    /// The event that follows from asking Alertmanager for this project's Watchdog alert, if any.
+    /// Ask about twice a minute.
     ///
-    /// `found` is `None` if it has the alert, and `has_other_watchdog` says whether it has that of another project. The finding is
-    /// about the only sender with a Watchdog alert, or else about `usual_sender`.
-    pub fn probed(&self, usual_sender: &str, found: Option<ChainBreak>, has_other_watchdog: bool) -> Option<Event> {
-        self.state.probed(&self.policy, usual_sender, found, has_other_watchdog)
+    /// `found` is `None` if it has the alert, and `has_other_watchdog` says whether it has that of
+    /// another project. The finding is about the only sender with a Watchdog alert, or else about
+    /// `usual_sender`.
+    pub fn probed(
+        &self,
+        usual_sender: &str,
+        found: Option<ChainBreak>,
+        has_other_watchdog: bool,
+    ) -> Option<Event> {
+        self.state
+            .probed(&self.policy, usual_sender, found, has_other_watchdog)
     }
 
     /// Whether this project's Watchdog alert is expected of a sender, and only others arrive.
     pub fn lacks_rules(&self, source: &str) -> bool {
-        self.state.senders.get(source).is_some_and(|sender| sender.without_rules_since.is_some())
+        self.state
+            .senders
+            .get(source)
+            .is_some_and(|sender| sender.without_rules_since.is_some())
     }
 
     /// Whether the partner of the policy has ever answered.
     pub fn has_seen_partner(&self) -> bool {
-        self.policy.partner.as_ref().is_some_and(|partner| self.state.partner.seen.as_ref() == Some(&partner.name))
+        self.policy
+            .partner
+            .as_ref()
+            .is_some_and(|partner| self.state.partner.seen.as_ref() == Some(&partner.name))
     }
 
     /// Whether the alert about the partner fires.
@@ -217,28 +259,49 @@ impl Engine {
         self.state.is_partner_down()
     }
 
-    /// The event that says whether [`Engine::scrape_questions`] are answered from now on; `None` if that is known. Apply it at each start.
+    /// The event that says whether [`Engine::scrape_questions`] are answered from now on; `None` if
+    /// that is known. Apply it at each start.
     pub fn ask_prometheus(&self, is_asked: bool) -> Option<Event> {
-        let learned = Learned { asks_prometheus: Some(is_asked), ..Learned::default() };
-        (self.state.asks_prometheus != is_asked).then(|| Event::Learned { learned: Box::new(learned) })
+        let learned = Learned {
+            asks_prometheus: Some(is_asked),
+            ..Learned::default()
+        };
+        (self.state.asks_prometheus != is_asked).then(|| Event::Learned {
+            learned: Box::new(learned),
+        })
     }
 
-    /// The alerts whose end waits for an answer of Prometheus. Ask at once about a new one, and then about twice a minute.
+    /// The alerts whose end waits for an answer of Prometheus. Ask at once about a new one, and
+    /// then about twice a minute.
     pub fn scrape_questions(&self) -> Vec<ScrapeQuestion> {
         self.state.scrape_questions()
     }
 
     /// The event for the answers; `None` if they are the same as the last ones.
     pub fn scraped(answers: &[(ScrapeQuestion, Scrape)]) -> Option<Event> {
-        let scrapes: Vec<_> = answers.iter().filter_map(|(question, answer)| question.change(*answer)).collect();
-        (!scrapes.is_empty()).then(|| Event::Learned { learned: Box::new(Learned { scrapes, ..Learned::default() }) })
+        let scrapes: Vec<_> = answers
+            .iter()
+            .filter_map(|(question, answer)| question.change(*answer))
+            .collect();
+        (!scrapes.is_empty()).then(|| Event::Learned {
+            learned: Box::new(Learned {
+                scrapes,
+                ..Learned::default()
+            }),
+        })
     }
 
-    /// The event that says of which targets the reactions are read from now on; `None` if that is known. Apply it at each start.
+    /// The event that says of which targets the reactions are read from now on; `None` if that is
+    /// known. Apply it at each start.
     pub fn read_reactions(&self, targets: Vec<TargetName>) -> Option<Event> {
         let has_changed = self.state.reaction_targets != targets;
-        let learned = Learned { reaction_targets: Some(targets), ..Learned::default() };
-        has_changed.then(|| Event::Learned { learned: Box::new(learned) })
+        let learned = Learned {
+            reaction_targets: Some(targets),
+            ..Learned::default()
+        };
+        has_changed.then(|| Event::Learned {
+            learned: Box::new(learned),
+        })
     }
 
     /// Up to `most` messages whose reactions should be read, the most important first.
@@ -251,14 +314,24 @@ impl Engine {
         self.state.silences_for(reaction, now)
     }
 
-    /// The id of a message, and its silences to end: the reaction was taken back, or their alerts have ended.
-    pub fn spent_silences(&self, target: &TargetName, now: Timestamp) -> Option<(String, Vec<ReactionSilence>)> {
+    /// The id of a message, and its silences to end: the reaction was taken back, or their alerts
+    /// have ended.
+    pub fn spent_silences(
+        &self,
+        target: &TargetName,
+        now: Timestamp,
+    ) -> Option<(String, Vec<ReactionSilence>)> {
         self.state.spent_silences(target, now)
     }
 
     /// The event for a change of a message's reactions.
     pub fn reacted(change: ReactionChange) -> Event {
-        Event::Learned { learned: Box::new(Learned { reaction: Some(change), ..Learned::default() }) }
+        Event::Learned {
+            learned: Box::new(Learned {
+                reaction: Some(change),
+                ..Learned::default()
+            }),
+        }
     }
 
     /// The day for which a target last got the weekly report.
@@ -268,7 +341,12 @@ impl Engine {
 
     /// The event that says that a target has got the weekly report for a day.
     pub fn weekly_report_sent(target: TargetName, day: String) -> Event {
-        Event::Learned { learned: Box::new(Learned { weekly_report: Some((target, day)), ..Learned::default() }) }
+        Event::Learned {
+            learned: Box::new(Learned {
+                weekly_report: Some((target, day)),
+                ..Learned::default()
+            }),
+        }
     }
 
     /// When an [`Event::Clock`] will change something; `None` if there is no timer.
@@ -276,8 +354,8 @@ impl Engine {
         self.state.wake_at(&self.policy)
     }
 
-    /// Collects the content of a notification, by the current state of its groups. Rendering the draft takes longer and does not need
-    /// the engine.
+    /// Collects the content of a notification, by the current state of its groups. Rendering the
+    /// draft takes longer and does not need the engine.
     pub fn draft(&self, notification: &Notification) -> Draft {
         Draft::new(&self.state, &self.policy, notification)
     }
@@ -289,7 +367,11 @@ impl Engine {
 
     /// The latest episode of a group, as long as the engine knows it.
     pub fn details(&self, group: &GroupId) -> Option<GroupDetails> {
-        Some(render::details::details(self.state.groups.get(group)?, &self.policy, self.state.last_event_at))
+        Some(render::details::details(
+            self.state.groups.get(group)?,
+            &self.policy,
+            self.state.last_event_at,
+        ))
     }
 
     /// The alert whose graph belongs to a notification, if any.
@@ -299,12 +381,22 @@ impl Engine {
 
     /// The labels of each firing alert of a group.
     pub fn firing_labels(&self, group: &GroupId) -> Vec<Labels> {
-        self.state.groups.get(group).into_iter().flat_map(Group::firing).map(|alert| alert.labels.to_labels()).collect()
+        self.state
+            .groups
+            .get(group)
+            .into_iter()
+            .flat_map(Group::firing)
+            .map(|alert| alert.labels.to_labels())
+            .collect()
     }
 
     /// The groups of a sender that fire.
     pub fn reported_groups(&self, source: &str) -> Vec<ReportedGroup> {
-        let groups = self.state.groups.iter().filter(|(_, group)| group.open && group.source == source);
+        let groups = self
+            .state
+            .groups
+            .iter()
+            .filter(|(_, group)| group.open && group.source == source);
         let reported = |(id, group): (&GroupId, &Group)| ReportedGroup {
             id: id.clone(),
             alerts: group.firing().map(|alert| alert.key.clone()).collect(),
@@ -315,7 +407,11 @@ impl Engine {
 
     /// The firing alerts of a sender, with what [`Engine::reported_groups`] does not say.
     pub fn reported_alerts(&self, source: &str) -> Vec<ReportedAlert> {
-        let groups = self.state.groups.values().filter(|group| group.open && group.source == source);
+        let groups = self
+            .state
+            .groups
+            .values()
+            .filter(|group| group.open && group.source == source);
         let reported = |(group, alert): (&Group, &TrackedAlert)| ReportedAlert {
             key: alert.key.clone(),
             starts_at: alert.senders_start(),
@@ -326,18 +422,26 @@ impl Engine {
             nodes: alert.annotations.get("nodes").map(str::to_owned),
             summary: alert.annotations.get("summary").map(str::to_owned),
         };
-        groups.flat_map(|group| group.firing().map(move |alert| (group, alert))).map(reported).collect()
+        groups
+            .flat_map(|group| group.firing().map(move |alert| (group, alert)))
+            .map(reported)
+            .collect()
     }
 
-    /// The fingerprints under which alerts of Alertmanager's API are known here, by those that they have there. The two differ once
-    /// the pod of the exporter has moved. Each alert comes with whether it is muted, so that no webhook tells of its move.
+    /// The fingerprints under which alerts of Alertmanager's API are known here, by those that they
+    /// have there. The two differ once the pod of the exporter has moved. Each alert comes with
+    /// whether it is muted, so that no webhook tells of its move.
     pub fn first_fingerprints(&self, listed: &[(Alert, bool)]) -> BTreeMap<String, String> {
         self.state.first_fingerprints(listed)
     }
 
-    /// Whether a webhook of a sender about this alert would be ignored, because the alert has ended here.
+    /// Whether a webhook of a sender about this alert would be ignored, because the alert has ended
+    /// here.
     pub fn has_ended(&self, source: &str, alert: &Alert) -> bool {
-        self.state.senders.get(source).is_some_and(|sender| sender.ended.is_over(alert))
+        self.state
+            .senders
+            .get(source)
+            .is_some_and(|sender| sender.ended.is_over(alert))
     }
 
     /// When the Watchdog alert of a sender last arrived.
@@ -347,46 +451,74 @@ impl Engine {
 
     /// How many alerts are unknown.
     pub fn unknown_alerts(&self) -> usize {
-        self.state.groups.values().filter(|group| group.open).flat_map(Group::unknown).count()
+        self.state
+            .groups
+            .values()
+            .filter(|group| group.open)
+            .flat_map(Group::unknown)
+            .count()
     }
 
     /// The hosts that a person works on at `now`, and until when.
     pub fn maintenance(&self, now: Timestamp) -> impl Iterator<Item = (&str, Timestamp)> {
-        let hosts = self.state.maintenance.iter().map(|(host, until)| (host.as_str(), *until));
+        let hosts = self
+            .state
+            .maintenance
+            .iter()
+            .map(|(host, until)| (host.as_str(), *until));
         hosts.filter(move |(_, until)| *until > now)
     }
 
     /// The receivers of a sender that send to this router, as its webhooks call them.
     pub fn receivers(&self, source: &str) -> Vec<String> {
-        self.state.senders.get(source).map(|sender| sender.receivers.clone()).unwrap_or_default()
+        self.state
+            .senders
+            .get(source)
+            .map(|sender| sender.receivers.clone())
+            .unwrap_or_default()
     }
 
     /// The state of each sender, by name.
     pub fn senders(&self) -> impl Iterator<Item = (&str, SenderStatus)> {
         self.state.senders.iter().map(|(name, sender)| {
-            let status = SenderStatus { last_webhook_at: sender.last_webhook_at, silent: sender.silent };
+            let status = SenderStatus {
+                last_webhook_at: sender.last_webhook_at,
+                silent: sender.silent,
+            };
             (name.as_str(), status)
         })
     }
 
     /// The state of a target at `now`; `None` if it is not in the policy.
     pub fn status(&self, target: &TargetName, now: Timestamp) -> Option<TargetStatus> {
-        let target_state = self.state.target_states.get(target).filter(|_| self.policy.targets.contains_key(target))?;
+        let target_state = self
+            .state
+            .target_states
+            .get(target)
+            .filter(|_| self.policy.targets.contains_key(target))?;
         let due_since = plan::due_since(&self.state, &self.policy, target, now);
         Some(TargetStatus {
             waiting: due_since.len(),
             oldest: due_since.into_iter().min(),
             last_delivery_at: target_state.last_delivery_at,
             consecutive_failures: target_state.consecutive_failures,
-            reason: target_state.stop_reason.clone().or_else(|| target_state.failure_reason.clone()),
+            reason: target_state
+                .stop_reason
+                .clone()
+                .or_else(|| target_state.failure_reason.clone()),
             stopped: target_state.stop_reason.is_some(),
             in_flight: target_state.in_flight.is_some(),
         })
     }
 
-    /// The same for a router that may have a partner. While the pair holds a notification back, it counts for `waiting`, but not
-    /// for `oldest`: the target is not late.
-    pub fn status_beside(&self, target: &TargetName, now: Timestamp, view: &PartnerView) -> Option<TargetStatus> {
+    /// The same for a router that may have a partner. While the pair holds a notification back, it
+    /// counts for `waiting`, but not for `oldest`: the target is not late.
+    pub fn status_beside(
+        &self,
+        target: &TargetName,
+        now: Timestamp,
+        view: &PartnerView,
+    ) -> Option<TargetStatus> {
         let mut status = self.status(target, now)?;
         if self.policy.is_pair() {
             status.oldest = partner::oldest_due(&self.state, &self.policy, (target, now), view);
@@ -394,7 +526,8 @@ impl Engine {
         Some(status)
     }
 
-    /// The attempts that were started and have no outcome. After a restart apply [`Event::Interrupted`] for each of them.
+    /// The attempts that were started and have no outcome. After a restart apply
+    /// [`Event::Interrupted`] for each of them.
     pub fn in_flight(&self) -> Vec<AttemptId> {
         self.state.in_flight()
     }
@@ -406,19 +539,20 @@ impl Engine {
         bytes
     }
 
-    /// Appends the checkpoint to `bytes`. In an alert storm the state has megabytes, which should not be copied.
+    /// Appends the checkpoint to `bytes`. In an alert storm the state has megabytes, which should
+    /// not be copied.
     pub fn append_checkpoint(&self, bytes: &mut Vec<u8>) {
         let _ = self.state.write(bytes);
     }
 
-    /// The state as it is now, to make its checkpoint on another thread. The time that this takes does not depend on the alerts in
-    /// the groups.
+    /// The state as it is now, to make its checkpoint on another thread. The time that this takes
+    /// does not depend on the alerts in the groups.
     pub fn snapshot(&self) -> Snapshot {
         Snapshot(self.state.snapshot())
     }
 
-    /// Restores an engine from a checkpoint. Then replay the events after it, and apply [`Event::Interrupted`] for each attempt that
-    /// is [`Engine::in_flight`].
+    /// Restores an engine from a checkpoint. Then replay the events after it, and apply
+    /// [`Event::Interrupted`] for each attempt that is [`Engine::in_flight`].
     ///
     /// # Errors
     /// If the bytes are not a checkpoint of this or an earlier release.
@@ -426,6 +560,9 @@ impl Engine {
         let mut state = State::from_bytes(checkpoint)?;
         state.rebuild_index(&policy);
         state.rebuild_inhibitions(&policy);
-        Ok(Self { state, ..Self::new(policy) })
+        Ok(Self {
+            state,
+            ..Self::new(policy)
+        })
     }
 }

@@ -48,14 +48,16 @@ pub enum Event {
         /// The attempt of the notification.
         attempt: AttemptId,
     },
-    /// The router started, or its configuration was reloaded. A new target is sent the alerts that fire.
+    /// The router started, or its configuration was reloaded. A new target is sent the alerts that
+    /// fire.
     Configured {
         /// All targets.
         targets: Vec<TargetName>,
         /// Senders that must send webhooks regularly. For a new one the timeout starts now.
         senders: Vec<String>,
     },
-    /// A webhook about a new group was refused because the table of groups is full ([`crate::Engine::has_room`]).
+    /// A webhook about a new group was refused because the table of groups is full
+    /// ([`crate::Engine::has_room`]).
     TableFull,
     /// The machine's clock was changed. The time of this event is by the new clock.
     ClockSet {
@@ -67,43 +69,48 @@ pub enum Event {
         /// The target.
         target: TargetName,
     },
-    /// A person works on a host. Messages about it are held back until then, and alerts that have ended by then are not sent at all.
+    /// A person works on a host. Messages about it are held back until then, and alerts that have
+    /// ended by then are not sent at all.
     Maintenance {
         /// The name of the host, as it appears in messages.
         host: String,
         /// The end of the work. A time that has passed ends it now.
         until: Timestamp,
     },
-    /// Alertmanager's API no longer lists these alerts, although it gets alerts. It has never reported their end, for example because it
-    /// was restarted.
+    /// Alertmanager's API no longer lists these alerts, although it gets alerts. It has never
+    /// reported their end, for example because it was restarted.
     Gone {
         /// The configured name of the sender.
         source: String,
         /// The alerts.
         alerts: Vec<AlertKey>,
     },
-    /// Alertmanager's API lists these alerts for the first time, or again after it had dropped them. It sends no webhook about that if they
-    /// are silenced, or if it has not reported their end.
+    /// Alertmanager's API lists these alerts for the first time, or again after it had dropped
+    /// them. It sends no webhook about that if they are silenced, or if it has not reported their
+    /// end.
     Listed {
         /// The configured name of the sender.
         source: String,
         /// The alerts.
         alerts: Vec<AlertKey>,
     },
-    /// Alertmanager's API has this Watchdog alert. Its evidence counts, but it does not show that webhooks arrive.
-    /// [`crate::Engine::probed`] also says with this event that the API lacks the alert.
+    /// Alertmanager's API has this Watchdog alert. Its evidence counts, but it does not show that
+    /// webhooks arrive. [`crate::Engine::probed`] also says with this event that the API lacks the
+    /// alert.
     Reported {
         /// The configured name of the sender.
         source: String,
         /// The alert.
         watchdog: Box<Alert>,
     },
-    /// A person closes the unknown alerts of a group, because what they are about was removed. Only a new sight of the fault opens them again.
+    /// A person closes the unknown alerts of a group, because what they are about was removed. Only
+    /// a new sight of the fault opens them again.
     Removed {
         /// The group.
         group: GroupId,
     },
-    /// A person works on the alerts of a group. There are no reminders for a day, or until another alert fires.
+    /// A person works on the alerts of a group. There are no reminders for a day, or until another
+    /// alert fires.
     Acknowledged {
         /// The group.
         group: GroupId,
@@ -132,8 +139,9 @@ pub enum Event {
         /// Why the last question failed, for people.
         reason: String,
     },
-    /// The partner has sent notifications, or knows of an end or of what a person has done. Or Prometheus has said whether scrape targets
-    /// are up, a person has reacted to a message, or the weekly report was sent.
+    /// The partner has sent notifications, or knows of an end or of what a person has done. Or
+    /// Prometheus has said whether scrape targets are up, a person has reacted to a message, or the
+    /// weekly report was sent.
     Learned {
         /// Only the engine makes this, for example in [`crate::Engine::learn`].
         learned: Box<Learned>,
@@ -183,7 +191,8 @@ pub enum Outcome {
         /// A short reason for the lock screen: `Discord 503`.
         reason: String,
     },
-    /// The target no longer exists or refuses the credential. It is stopped, and tried again once an hour.
+    /// The target no longer exists or refuses the credential. It is stopped, and tried again once
+    /// an hour.
     Gone {
         /// The reason, for people.
         reason: String,

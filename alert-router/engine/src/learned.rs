@@ -1,5 +1,6 @@
-//! What a router has learned from its partner, Prometheus or a target. Only what changes its own state is an event, so the
-//! journal holds no copy of the partner's. Times are by the own clock, unless they are said to be the sender's.
+//! What a router has learned from its partner, Prometheus or a target. Only what changes its own
+//! state is an event, so the journal holds no copy of the partner's. Times are by the own clock,
+//! unless they are said to be the sender's.
 
 use serde::{Deserialize, Serialize};
 

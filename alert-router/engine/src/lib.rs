@@ -1,10 +1,12 @@
 //! The engine of the alert router: it decides which notifications are sent, and renders them.
 //!
-//! For every group of alerts and every target the engine keeps what the target was sent, and sends the difference to the
-//! present state. It is no queue, so repeated webhooks, a second Alertmanager and retries cause no duplicates, and an alert that
-//! fired while a target was down is still reported, once.
+//! For every group of alerts and every target the engine keeps what the target was sent, and sends
+//! the difference to the present state. It is no queue, so repeated webhooks, a second Alertmanager
+//! and retries cause no duplicates, and an alert that fired while a target was down is still
+//! reported, once.
 //!
-//! It uses no clock, file, socket, randomness or environment. The router passes in events and sends what the engine decides:
+//! It uses no clock, file, socket, randomness or environment. The router passes in events and sends
+//! what the engine decides:
 //!
 //! ```no_run
 //! # use gjallarhorn_engine::*;
@@ -76,16 +78,18 @@
 //! | annotation `numbers` | the thresholds of its rule as `name=value`, for the line in its graph |
 //! | annotations `action`, `description`, `runbook_url`, `dashboard_url` | the embed or mail; commands are in backticks |
 //!
-//! Summaries of other rule sets do not begin with a place and often name nothing ("Pod is crash looping."). Their line is
-//! made of summary, labels and description; `tests/public-alerts.md` shows the results.
+//! Summaries of other rule sets do not begin with a place and often name nothing ("Pod is crash
+//! looping."). Their line is made of summary, labels and description; `tests/public-alerts.md`
+//! shows the results.
 //!
 //! Other annotations are not stored, and targets are not sent a change of them.
 //!
 //! # Where to read on
 //!
-//! `webhook` parses the body, `policy` routes the alerts, `state` is the data and `apply` changes it. `plan` decides what a
-//! target is sent next. `describe` describes alerts in plain text, `render` makes the messages for Discord and mail.
-//! `partner` compares the state with that of a second router.
+//! `webhook` parses the body, `policy` routes the alerts, `state` is the data and `apply` changes
+//! it. `plan` decides what a target is sent next. `describe` describes alerts in plain text,
+//! `render` makes the messages for Discord and mail. `partner` compares the state with that of a
+//! second router.
 
 mod apply;
 mod chain;
@@ -123,15 +127,16 @@ pub use notification::{Digest, Kind, Notification, NotifiedGroup};
 pub use partner::{PartnerReport, PartnerTarget, PartnerView};
 pub use plan::Next;
 pub use policy::{
-    Action, ActionLinks, Bounds, Capabilities, Fallback, InhibitRule, Matcher, MatcherError, Mentions, Partner,
-    PartnerRole, Policy, QuietHours, Reminders, Route, RouteMatch, Severity, Target,
+    Action, ActionLinks, Bounds, Capabilities, Fallback, InhibitRule, Matcher, MatcherError,
+    Mentions, Partner, PartnerRole, Policy, QuietHours, Reminders, Route, RouteMatch, Severity,
+    Target,
 };
 pub use preview::{Preview, preview};
 pub use reaction::{NewReaction, OpenMessage, Reaction, ReactionChange, ReactionSilence};
 pub use render::report::Report;
 pub use render::{
-    AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup, GraphSubject,
-    GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
+    AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup,
+    GraphSubject, GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
 };
 pub use scrape::{Scrape, ScrapeQuestion};
 pub use state::{CHECKPOINT_VERSION, RestoreError};

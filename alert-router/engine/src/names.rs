@@ -16,7 +16,8 @@ pub struct TargetName(pub String);
 #[serde(transparent)]
 pub struct GroupId(pub String);
 
-/// The id of an accepted webhook. It is in the response to the sender and in the footer of messages, and `explain` accepts it.
+/// The id of an accepted webhook. It is in the response to the sender and in the footer of
+/// messages, and `explain` accepts it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct DeliveryId(pub String);
@@ -42,7 +43,10 @@ pub struct AlertKey {
 impl AlertKey {
     /// The key that comes before all others.
     pub(crate) const fn first() -> Self {
-        Self { fingerprint: String::new(), starts_at: Timestamp(i64::MIN) }
+        Self {
+            fingerprint: String::new(),
+            starts_at: Timestamp(i64::MIN),
+        }
     }
 }
 
@@ -77,7 +81,8 @@ impl fmt::Display for AttemptId {
     }
 }
 
-/// The FNV-1a hash of the parts as sixteen hex digits. Each part ends with a byte that no UTF-8 text contains.
+/// The FNV-1a hash of the parts as sixteen hex digits. Each part ends with a byte that no UTF-8
+/// text contains.
 pub(crate) fn hash<'a>(parts: impl IntoIterator<Item = &'a str>) -> String {
     format!("{:016x}", hash_number(parts))
 }
@@ -85,7 +90,10 @@ pub(crate) fn hash<'a>(parts: impl IntoIterator<Item = &'a str>) -> String {
 /// The same hash as a number.
 pub(crate) fn hash_number<'a>(parts: impl IntoIterator<Item = &'a str>) -> u64 {
     let mut sum = 0xcbf2_9ce4_8422_2325_u64;
-    for byte in parts.into_iter().flat_map(|part| part.bytes().chain([0xff])) {
+    for byte in parts
+        .into_iter()
+        .flat_map(|part| part.bytes().chain([0xff]))
+    {
         sum = (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     }
     sum

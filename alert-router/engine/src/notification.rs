@@ -8,7 +8,8 @@ use crate::names::{AlertKey, AttemptId, GroupId};
 use crate::policy::{Capabilities, Severity};
 use crate::time::Timestamp;
 
-/// One message for one target. It contains only the ids of its groups; [`crate::Engine::draft`] makes the text.
+/// One message for one target. It contains only the ids of its groups; [`crate::Engine::draft`]
+/// makes the text.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Notification {
     /// This attempt.
@@ -57,7 +58,8 @@ pub struct NotifiedGroup {
     pub severity: Severity,
     /// The alerts that are sent for the first time.
     pub alerts: Vec<AlertKey>,
-    /// The alerts that are new beside those of earlier messages. The first line names them, as far as it has room.
+    /// The alerts that are new beside those of earlier messages. The first line names them, as far
+    /// as it has room.
     pub news: Vec<AlertKey>,
     /// The group is unknown.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -119,7 +121,10 @@ pub enum Digest {
 impl Kind {
     /// Whether a group fires and a person should hear about it.
     pub(crate) const fn is_new_alert(self) -> bool {
-        matches!(self, Self::Firing | Self::Escalated | Self::Joined | Self::Reminder)
+        matches!(
+            self,
+            Self::Firing | Self::Escalated | Self::Joined | Self::Reminder
+        )
     }
 
     /// A description for the ledger.
@@ -147,13 +152,20 @@ impl Kind {
 impl Notification {
     /// The new alerts of a short message, which is about one group.
     pub(crate) fn news(&self) -> BTreeSet<&AlertKey> {
-        self.groups.first().into_iter().flat_map(|notified| &notified.news).collect()
+        self.groups
+            .first()
+            .into_iter()
+            .flat_map(|notified| &notified.news)
+            .collect()
     }
 
     /// Whether it is a new message about firing alerts, which makes a sound.
     #[must_use]
     pub fn announces(&self) -> bool {
         self.kind.is_new_alert()
-            || matches!(self.kind, Kind::Digest(Digest::Storm | Digest::AlreadyFiring | Digest::Held))
+            || matches!(
+                self.kind,
+                Kind::Digest(Digest::Storm | Digest::AlreadyFiring | Digest::Held)
+            )
     }
 }

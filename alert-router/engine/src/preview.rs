@@ -24,12 +24,17 @@ pub struct Preview {
 }
 
 /// Renders the first message about `webhook`, as if it had been received from `source` and sent at
-/// `now`. A webhook whose alerts are all resolved is shown as the end of what they were while they fired.
+/// `now`. A webhook whose alerts are all resolved is shown as the end of what they were while they
+/// fired.
 ///
 /// `None` if no message would be sent, because there is no alert or only a watchdog.
 pub fn preview(webhook: &Webhook, source: &str, now: Timestamp) -> Option<Preview> {
     let mut preview = PreviewEngine::new(source, now);
-    if webhook.alerts.iter().all(|alert| alert.status == Status::Resolved) {
+    if webhook
+        .alerts
+        .iter()
+        .all(|alert| alert.status == Status::Resolved)
+    {
         preview.receive(firing(webhook));
         let notification = preview.next()?;
         preview.deliver(&notification);
@@ -37,7 +42,11 @@ pub fn preview(webhook: &Webhook, source: &str, now: Timestamp) -> Option<Previe
     preview.receive(webhook.clone());
     let notification = preview.next()?;
     let draft = preview.engine.draft(&notification);
-    Some(Preview { line: draft.line().to_owned(), discord: draft.discord(), mail: draft.mail() })
+    Some(Preview {
+        line: draft.line().to_owned(),
+        discord: draft.discord(),
+        mail: draft.mail(),
+    })
 }
 
 /// The webhook as it was before its alerts ended.
@@ -62,15 +71,27 @@ impl<'a> PreviewEngine<'a> {
     fn new(source: &'a str, now: Timestamp) -> Self {
         let target = TargetName("preview".to_owned());
         let targets = BTreeMap::from([(target.clone(), Target::default())]);
-        let mut engine = Engine::new(Policy { targets, ..Policy::default() });
+        let mut engine = Engine::new(Policy {
+            targets,
+            ..Policy::default()
+        });
         // The engine was started before everything, so no alert fired or ended before its start.
         engine.apply(Timestamp(i64::MIN), &engine.configured());
-        Self { engine, target, source, now }
+        Self {
+            engine,
+            target,
+            source,
+            now,
+        }
     }
 
     fn receive(&mut self, webhook: Webhook) {
         let delivery = DeliveryId("preview".to_owned());
-        let event = Event::Received { source: self.source.to_owned(), delivery, webhook: Box::new(webhook) };
+        let event = Event::Received {
+            source: self.source.to_owned(),
+            delivery,
+            webhook: Box::new(webhook),
+        };
         self.engine.apply(self.now, &event);
     }
 
@@ -81,14 +102,31 @@ impl<'a> PreviewEngine<'a> {
             next = self.engine.next(&self.target, later);
         }
         match next {
-            Next::Notification(notification) => Some(Notification { at: self.now, ..*notification }),
+            Next::Notification(notification) => Some(Notification {
+                at: self.now,
+                ..*notification
+            }),
             Next::WaitUntil(_) | Next::Idle => None,
         }
     }
 
     fn deliver(&mut self, notification: &Notification) {
-        let outcome = Outcome::Delivered { remote_id: Some("preview".to_owned()), link: None };
-        self.engine.apply(self.now, &Event::Started { notification: Box::new(notification.clone()) });
-        self.engine.apply(self.now, &Event::Answered { attempt: notification.attempt.clone(), outcome });
+        let outcome = Outcome::Delivered {
+            remote_id: Some("preview".to_owned()),
+            link: None,
+        };
+        self.engine.apply(
+            self.now,
+            &Event::Started {
+                notification: Box::new(notification.clone()),
+            },
+        );
+        self.engine.apply(
+            self.now,
+            &Event::Answered {
+                attempt: notification.attempt.clone(),
+                outcome,
+            },
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Reactions of people to messages: what the router should ask its target, and what is kept of the answers.
+//! Reactions of people to messages: what the router should ask its target, and what is kept of the
+//! answers.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -48,7 +49,8 @@ pub struct OpenMessage {
     pub id: String,
     /// The reactions that were applied.
     pub reactions: BTreeSet<Reaction>,
-    /// What the last line of a short message should say about them. The engine edits only main messages.
+    /// What the last line of a short message should say about them. The engine edits only main
+    /// messages.
     pub confirmation: Option<String>,
     pub(crate) group: GroupId,
     pub(crate) shown_first: Firings,
@@ -65,12 +67,21 @@ pub struct NewReaction {
 }
 
 impl OpenMessage {
-    /// A reaction that was not there when the message was read last. `last_read` is the message as it was then.
+    /// A reaction that was not there when the message was read last. `last_read` is the message as
+    /// it was then.
     ///
-    /// A target does not say when a person has reacted. So an alert that an edit has added since then counts as not seen.
+    /// A target does not say when a person has reacted. So an alert that an edit has added since
+    /// then counts as not seen.
     pub fn new_reaction(&self, reaction: Reaction, last_read: Option<&Self>) -> NewReaction {
-        let seen = last_read.map_or(&self.shown_first, |last| &last.shown).clone();
-        NewReaction { group: self.group.clone(), message: self.id.clone(), reaction, seen }
+        let seen = last_read
+            .map_or(&self.shown_first, |last| &last.shown)
+            .clone();
+        NewReaction {
+            group: self.group.clone(),
+            message: self.id.clone(),
+            reaction,
+            seen,
+        }
     }
 }
 
@@ -88,7 +99,8 @@ pub struct ReactionSilence {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ReactionChange {
-    /// A person has reacted, and the router has made these silences. Without any, 🔕 only pauses the reminders.
+    /// A person has reacted, and the router has made these silences. Without any, 🔕 only pauses the
+    /// reminders.
     Added(NewReaction, Vec<ReactionSilence>),
     /// The reaction to the message with this id was taken back.
     Removed(String, Reaction),

@@ -1,4 +1,5 @@
-//! What the router asks Prometheus before it believes the end of another project's alert. Such a rule also ends when its data is missing.
+//! What the router asks Prometheus before it believes the end of another project's alert. Such a
+//! rule also ends when its data is missing.
 
 use serde::{Deserialize, Serialize};
 

@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use crate::time::{Timestamp, Zone};
 
-/// Makes one line of a text: removes characters that hide or reorder text, and replaces line breaks, other control characters and
-/// repeated spaces with one space.
+/// Makes one line of a text: removes characters that hide or reorder text, and replaces line
+/// breaks, other control characters and repeated spaces with one space.
 pub(crate) fn clean(text: &str) -> String {
     // Most texts have nothing to remove.
-    let is_plain = text.bytes().fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~'));
+    let is_plain = text.bytes().fold(true, |is_plain, byte| {
+        is_plain & matches!(byte, b' '..=b'~')
+    });
     if is_plain && !text.contains("  ") {
         return text.trim_matches(' ').to_owned();
     }
@@ -68,7 +70,9 @@ pub(crate) fn cut(text: &str, limit: usize) -> String {
         used < limit
     });
     let end = fits.last().map_or(0, |(at, char)| at + char.len_utf8());
-    let word_end = text[..end].rfind(' ').filter(|space| *space * 2 > end && !text[end..].starts_with(' '));
+    let word_end = text[..end]
+        .rfind(' ')
+        .filter(|space| *space * 2 > end && !text[end..].starts_with(' '));
     let kept = text[..word_end.unwrap_or(end)].trim_end_matches([' ', ',', ';', ':', '-', '(']);
     format!("{kept}…")
 }
@@ -81,7 +85,13 @@ pub(crate) fn time_of_day(at: Timestamp, zone: &Zone) -> String {
 /// `02:10`, or `24 Nov 02:10` if `now` is on another day.
 pub(crate) fn day_and_time(at: Timestamp, now: Timestamp, zone: &Zone) -> String {
     let local = zone.local(at);
-    local.strftime(if local.date() == zone.local(now).date() { "%H:%M" } else { "%-d %b %H:%M" }).to_string()
+    local
+        .strftime(if local.date() == zone.local(now).date() {
+            "%H:%M"
+        } else {
+            "%-d %b %H:%M"
+        })
+        .to_string()
 }
 
 /// `2026-11-24T07:50:00Z`, for files.
@@ -111,9 +121,15 @@ mod tests {
 
     #[test]
     fn hidden_characters_and_repeated_spaces_are_removed() {
-        assert_eq!(clean(" a\u{202e}b\u{200b}\r\n\tc\0\u{1b}[31md\u{e0041} "), "ab c [31md");
+        assert_eq!(
+            clean(" a\u{202e}b\u{200b}\r\n\tc\0\u{1b}[31md\u{e0041} "),
+            "ab c [31md"
+        );
         assert_eq!(clean("größe 鯨 🔴"), "größe 鯨 🔴");
-        assert_eq!(clean(&format!("z{}", "\u{334}".repeat(40))), "z\u{334}\u{334}");
+        assert_eq!(
+            clean(&format!("z{}", "\u{334}".repeat(40))),
+            "z\u{334}\u{334}"
+        );
     }
 
     #[test]
@@ -127,7 +143,9 @@ mod tests {
     #[test]
     fn times_follow_the_zone_across_a_change_of_offset() {
         let autumn = Timestamp::from_secs(1_792_890_000); // 2026-10-25T01:00:00Z, the end of summer time in Europe
-        let zone = Zone { offsets: vec![(Timestamp(0), 7200), (autumn, 3600)] };
+        let zone = Zone {
+            offsets: vec![(Timestamp(0), 7200), (autumn, 3600)],
+        };
         assert_eq!(time_of_day(Timestamp(autumn.0 - 1000), &zone), "02:59");
         assert_eq!(time_of_day(autumn, &zone), "02:00");
         assert_eq!(time_of_day(autumn, &Zone::default()), "01:00");
@@ -137,10 +155,19 @@ mod tests {
     fn the_date_is_added_for_another_day() {
         let now = Timestamp::from_secs(1_795_506_600); // 2026-11-24T07:50:00Z
         assert_eq!(day_and_time(now, now, &Zone::default()), "07:50");
-        assert_eq!(day_and_time(Timestamp(now.0 - 86_400_000), now, &Zone::default()), "23 Nov 07:50");
-        assert_eq!(day_and_time(Timestamp::from_secs(1_709_164_800), now, &Zone::default()), "29 Feb 00:00");
+        assert_eq!(
+            day_and_time(Timestamp(now.0 - 86_400_000), now, &Zone::default()),
+            "23 Nov 07:50"
+        );
+        assert_eq!(
+            day_and_time(Timestamp::from_secs(1_709_164_800), now, &Zone::default()),
+            "29 Feb 00:00"
+        );
         assert_eq!(iso(now), "2026-11-24T07:50:00Z");
-        assert!(iso(Timestamp(i64::MIN)).starts_with("-009999-") && iso(Timestamp(i64::MAX)).starts_with("9999-"));
+        assert!(
+            iso(Timestamp(i64::MIN)).starts_with("-009999-")
+                && iso(Timestamp(i64::MAX)).starts_with("9999-")
+        );
     }
 
     #[test]

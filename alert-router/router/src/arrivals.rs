@@ -1,7 +1,8 @@
 //! What has arrived at the webhook endpoint since the router started, and what was refused there.
 //!
-//! The engine's times of a sender cannot prove that webhooks arrive: they also move when a sender is first expected, and when alerts are
-//! taken from Alertmanager's API. Here only HTTP requests count.
+//! The engine's times of a sender cannot prove that webhooks arrive: they also move when a sender
+//! is first expected, and when alerts are taken from Alertmanager's API. Here only HTTP requests
+//! count.
 
 pub mod refused;
 
@@ -107,7 +108,10 @@ impl Arrivals {
     /// An empty record of a router that has started now.
     #[must_use]
     pub fn new(started: Instant) -> Arrivals {
-        Arrivals { started, tables: Mutex::default() }
+        Arrivals {
+            started,
+            tables: Mutex::default(),
+        }
     }
 
     fn tables(&self) -> MutexGuard<'_, Tables> {
@@ -120,21 +124,43 @@ impl Arrivals {
         tables.refused.remove(sender);
         let receivers = touch(&mut tables.accepted, sender, now, MAX_SENDERS);
         let watchdogs = touch(receivers, &webhook.receiver, now, MAX_EACH);
-        for alert in webhook.alerts.iter().filter(|alert| alert.status == Status::Firing) {
-            if alert.labels.get("alertname").is_some_and(|name| name == "Watchdog") {
+        for alert in webhook
+            .alerts
+            .iter()
+            .filter(|alert| alert.status == Status::Firing)
+        {
+            if alert
+                .labels
+                .get("alertname")
+                .is_some_and(|name| name == "Watchdog")
+            {
                 touch(watchdogs, &alert.fingerprint, now, MAX_EACH);
             }
         }
     }
 
-    /// A webhook was refused for its token. A sender that `is_known` is never pushed out by invented names.
+    /// A webhook was refused for its token. A sender that `is_known` is never pushed out by
+    /// invented names.
     pub fn refused(&self, sender: &str, is_known: bool, peer: IpAddr, now: Instant) {
         let refused = &mut self.tables().refused;
-        let streak =
-            refused.entry(sender.to_owned()).or_insert(Streak { count: 0, first: now, last: now, peer, is_known });
-        *streak = Streak { count: streak.count + 1, first: streak.first, last: now, peer, is_known };
+        let streak = refused.entry(sender.to_owned()).or_insert(Streak {
+            count: 0,
+            first: now,
+            last: now,
+            peer,
+            is_known,
+        });
+        *streak = Streak {
+            count: streak.count + 1,
+            first: streak.first,
+            last: now,
+            peer,
+            is_known,
+        };
         if refused.len() > MAX_SENDERS {
-            let oldest = refused.iter().min_by_key(|(_, streak)| (streak.is_known, streak.last));
+            let oldest = refused
+                .iter()
+                .min_by_key(|(_, streak)| (streak.is_known, streak.last));
             let oldest = oldest.map(|(name, _)| name.clone()).unwrap_or_default();
             refused.remove(&oldest);
         }
@@ -148,37 +174,71 @@ impl Arrivals {
             fingerprint: name.clone(),
             age_seconds: age(at),
         };
-        let receiver = |(name, (at, watchdogs)): (&String, &(Instant, Latest<()>))| ReceiverReport {
-            name: name.clone(),
-            webhook_age_seconds: age(at),
-            watchdogs: watchdogs.iter().map(watchdog).collect(),
-        };
+        let receiver =
+            |(name, (at, watchdogs)): (&String, &(Instant, Latest<()>))| ReceiverReport {
+                name: name.clone(),
+                webhook_age_seconds: age(at),
+                watchdogs: watchdogs.iter().map(watchdog).collect(),
+            };
         let tables = self.tables();
         let mut senders: BTreeMap<&String, SenderReport> = BTreeMap::new();
         for (name, (at, receivers)) in &tables.accepted {
             let sender = senders.entry(name).or_default();
             sender.receivers = receivers.iter().map(receiver).collect();
-            let watchdogs = sender.receivers.iter().flat_map(|receiver| &receiver.watchdogs);
+            let watchdogs = sender
+                .receivers
+                .iter()
+                .flat_map(|receiver| &receiver.watchdogs);
             sender.watchdog_age_seconds = watchdogs.map(|watchdog| watchdog.age_seconds).min();
             sender.webhook_age_seconds = Some(age(at));
         }
-        for (name, Streak { count, first, last, peer, .. }) in &tables.refused {
-            senders.entry(name).or_default().refused =
-                Some(Refused { count: *count, first_age_seconds: age(first), age_seconds: age(last), peer: *peer });
+        for (
+            name,
+            Streak {
+                count,
+                first,
+                last,
+                peer,
+                ..
+            },
+        ) in &tables.refused
+        {
+            senders.entry(name).or_default().refused = Some(Refused {
+                count: *count,
+                first_age_seconds: age(first),
+                age_seconds: age(last),
+                peer: *peer,
+            });
         }
-        let senders = senders.into_iter().map(|(name, sender)| SenderReport { name: name.clone(), ..sender });
-        Report { running_seconds: age(&self.started), senders: senders.collect() }
+        let senders = senders.into_iter().map(|(name, sender)| SenderReport {
+            name: name.clone(),
+            ..sender
+        });
+        Report {
+            running_seconds: age(&self.started),
+            senders: senders.collect(),
+        }
     }
 }
 
 /// The value of a name, which is used now. The one that was unused for longest makes room.
-fn touch<'a, T: Default>(table: &'a mut Latest<T>, name: &str, now: Instant, most: usize) -> &'a mut T {
+fn touch<'a, T: Default>(
+    table: &'a mut Latest<T>,
+    name: &str,
+    now: Instant,
+    most: usize,
+) -> &'a mut T {
     let name = &name[..name.floor_char_boundary(MAX_NAME)];
     if table.len() >= most && !table.contains_key(name) {
-        let oldest = table.iter().min_by_key(|(_, (at, _))| *at).map(|(name, _)| name.clone());
+        let oldest = table
+            .iter()
+            .min_by_key(|(_, (at, _))| *at)
+            .map(|(name, _)| name.clone());
         table.remove(&oldest.unwrap_or_default());
     }
-    let (at, value) = table.entry(name.to_owned()).or_insert_with(|| (now, T::default()));
+    let (at, value) = table
+        .entry(name.to_owned())
+        .or_insert_with(|| (now, T::default()));
     *at = now;
     value
 }
@@ -193,6 +253,9 @@ impl Report {
     /// The age of the last accepted webhook of any sender.
     #[must_use]
     pub fn webhook_age_seconds(&self) -> Option<u64> {
-        self.senders.iter().filter_map(|sender| sender.webhook_age_seconds).min()
+        self.senders
+            .iter()
+            .filter_map(|sender| sender.webhook_age_seconds)
+            .min()
     }
 }

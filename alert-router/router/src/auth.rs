@@ -1,4 +1,5 @@
-//! Authentication of webhooks by bearer token or basic auth. All credentials are compared, and in constant time.
+//! Authentication of webhooks by bearer token or basic auth. All credentials are compared, and in
+//! constant time.
 
 use std::sync::Arc;
 
@@ -12,7 +13,8 @@ use subtle::{Choice, ConstantTimeEq};
 use crate::config::Endpoint;
 use crate::secrets::Secrets;
 
-/// The accepted credentials. Their values are looked up at each use, so that a rotated one is noticed.
+/// The accepted credentials. Their values are looked up at each use, so that a rotated one is
+/// noticed.
 #[derive(Clone, Debug)]
 pub struct Authentication {
     bearer: Vec<SecretFile>,
@@ -24,8 +26,15 @@ impl Authentication {
     /// The credentials of the configuration; their files must be among `secrets`.
     #[must_use]
     pub fn new(endpoint: &Endpoint, secrets: Arc<Secrets>) -> Self {
-        let basic = endpoint.basic_auth.as_ref().map(|basic| (basic.username.clone(), basic.password_file.clone()));
-        Authentication { bearer: endpoint.bearer_token_files.clone(), basic, secrets }
+        let basic = endpoint
+            .basic_auth
+            .as_ref()
+            .map(|basic| (basic.username.clone(), basic.password_file.clone()));
+        Authentication {
+            bearer: endpoint.bearer_token_files.clone(),
+            basic,
+            secrets,
+        }
     }
 
     /// Whether basic auth is configured.
@@ -34,8 +43,9 @@ impl Authentication {
         self.basic.is_some()
     }
 
-    /// Whether a request with this `Authorization` header is accepted. Without any credentials all are: such a configuration
-    /// is refused unless only this machine can connect, or `--allow-unauthenticated` is set.
+    /// Whether a request with this `Authorization` header is accepted. Without any credentials all
+    /// are: such a configuration is refused unless only this machine can connect, or
+    /// `--allow-unauthenticated` is set.
     #[must_use]
     pub fn allows(&self, authorization: Option<&str>) -> bool {
         if self.bearer.is_empty() && self.basic.is_none() {
@@ -60,9 +70,17 @@ impl Authentication {
         let secret = |file: &SecretFile| self.secrets.get(file);
         // Alertmanager sends a copy of the file as it is, with its quotes.
         let forms = |secret: Secret| [secret.reveal().to_owned(), secret.as_written().to_owned()];
-        let bearer = self.bearer.iter().filter_map(secret).flat_map(forms).map(|token| format!("bearer {token}"));
+        let bearer = self
+            .bearer
+            .iter()
+            .filter_map(secret)
+            .flat_map(forms)
+            .map(|token| format!("bearer {token}"));
         let basic = self.basic.iter().flat_map(move |(user, file)| {
-            let pairs = secret(file).into_iter().flat_map(forms).map(move |password| format!("{user}:{password}"));
+            let pairs = secret(file)
+                .into_iter()
+                .flat_map(forms)
+                .map(move |password| format!("{user}:{password}"));
             pairs.map(|pair| format!("basic {}", BASE64_STANDARD.encode(pair)))
         });
         bearer.chain(basic)
@@ -80,7 +98,11 @@ fn normalized(header: &str) -> String {
 /// Wrong or missing credentials; the response does not say which.
 #[must_use]
 pub fn unauthorized(basic: bool) -> Answer {
-    let scheme = if basic { "Basic realm=\"gjallarhorn\"" } else { "Bearer" };
+    let scheme = if basic {
+        "Basic realm=\"gjallarhorn\""
+    } else {
+        "Bearer"
+    };
     Answer::text(401, "a valid token or password is needed\n")
         .with(header::WWW_AUTHENTICATE, HeaderValue::from_static(scheme))
 }
@@ -100,10 +122,19 @@ mod tests {
             SecretFile::new(path.display().to_string())
         };
         let bearer_token_files: Vec<_> = tokens.iter().map(|token| file(token, token)).collect();
-        let basic = password.map(|word| BasicAuth { username: "am".into(), password_file: file("password", word) });
-        let endpoint = Endpoint { bearer_token_files, basic_auth: basic, ..Endpoint::default() };
-        let files =
-            endpoint.bearer_token_files.iter().chain(endpoint.basic_auth.iter().map(|basic| &basic.password_file));
+        let basic = password.map(|word| BasicAuth {
+            username: "am".into(),
+            password_file: file("password", word),
+        });
+        let endpoint = Endpoint {
+            bearer_token_files,
+            basic_auth: basic,
+            ..Endpoint::default()
+        };
+        let files = endpoint
+            .bearer_token_files
+            .iter()
+            .chain(endpoint.basic_auth.iter().map(|basic| &basic.password_file));
         let secrets = Secrets::open(files, &|_| None).expect("opens");
         (directory, Authentication::new(&endpoint, Arc::new(secrets)))
     }
@@ -112,9 +143,15 @@ mod tests {
     fn every_configured_token_is_accepted_and_no_other() {
         let (_directory, keys) = keys(&["old", "new"], None);
         assert!(keys.allows(Some("Bearer old")) && keys.allows(Some("bearer new")));
-        for wrong in
-            [None, Some(""), Some("old"), Some("Bearer"), Some("Bearer ol"), Some("Bearer olde"), Some("Basic old")]
-        {
+        for wrong in [
+            None,
+            Some(""),
+            Some("old"),
+            Some("Bearer"),
+            Some("Bearer ol"),
+            Some("Bearer olde"),
+            Some("Basic old"),
+        ] {
             assert!(!keys.allows(wrong), "{wrong:?}");
         }
     }
@@ -131,7 +168,8 @@ mod tests {
     fn a_token_in_quotes_is_accepted_with_and_without_them() {
         let (_directory, keys) = keys(&["\"old\""], None);
         assert_eq!(
-            ["Bearer old", "Bearer \"old\"", "Bearer \"old"].map(|header| keys.allows(Some(header))),
+            ["Bearer old", "Bearer \"old\"", "Bearer \"old"]
+                .map(|header| keys.allows(Some(header))),
             [true, true, false]
         );
     }

@@ -1,8 +1,9 @@
 //! The router's clock. It follows the machine's clock and detects when that is changed.
 //!
-//! A Raspberry Pi has no battery for its clock: it may boot in 1970 and get the right time minutes later. With such a jump the
-//! timers of the engine would expire at once, or not for years. So this clock takes over small differences only and reports
-//! larger ones with [`Clock::jump`]. The event loop then moves all times in the engine by the same amount
+//! A Raspberry Pi has no battery for its clock: it may boot in 1970 and get the right time minutes
+//! later. With such a jump the timers of the engine would expire at once, or not for years. So this
+//! clock takes over small differences only and reports larger ones with [`Clock::jump`]. The event
+//! loop then moves all times in the engine by the same amount
 //! ([`gjallarhorn_engine::Event::ClockSet`]).
 
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -24,8 +25,9 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// A clock that goes on at the newest time of the journal if the machine's is behind it, or if the journal was written
-    /// before the machine's clock was set. [`Clock::jump`] then returns the difference to the machine's clock.
+    /// A clock that goes on at the newest time of the journal if the machine's is behind it, or if
+    /// the journal was written before the machine's clock was set. [`Clock::jump`] then returns the
+    /// difference to the machine's clock.
     #[must_use]
     pub fn start(newest_ms: i64) -> Self {
         Self::start_at(Reading::now(), newest_ms)
@@ -34,8 +36,15 @@ impl Clock {
     fn start_at(reading: Reading, newest_ms: i64) -> Self {
         let wall = ms(reading.unix);
         let never_set = newest_ms > 0 && newest_ms < NEVER_SET_MS && wall >= NEVER_SET_MS;
-        let start = if never_set { newest_ms } else { wall.max(newest_ms) };
-        Clock { offset_ms: AtomicI64::new(start - ms(reading.monotonic)), last_ms: AtomicI64::new(start) }
+        let start = if never_set {
+            newest_ms
+        } else {
+            wall.max(newest_ms)
+        };
+        Clock {
+            offset_ms: AtomicI64::new(start - ms(reading.monotonic)),
+            last_ms: AtomicI64::new(start),
+        }
     }
 
     /// Now, for the engine.
@@ -56,7 +65,8 @@ impl Clock {
         Reading::now().unix
     }
 
-    /// By how many milliseconds the machine's clock was set, if it was and [`Clock::follow`] has not been called since.
+    /// By how many milliseconds the machine's clock was set, if it was and [`Clock::follow`] has
+    /// not been called since.
     #[must_use]
     pub fn jump(&self) -> Option<i64> {
         self.jump_at(Reading::now())
@@ -80,7 +90,11 @@ impl Clock {
     fn read(&self, reading: Reading) -> Timestamp {
         let steady = self.steady(reading);
         let difference = ms(reading.unix).saturating_sub(steady);
-        let followed = if difference.abs() < DRIFT_MS { difference } else { 0 };
+        let followed = if difference.abs() < DRIFT_MS {
+            difference
+        } else {
+            0
+        };
         self.offset_ms.fetch_add(followed, Ordering::Relaxed);
         let now = steady.saturating_add(followed);
         Timestamp(self.last_ms.fetch_max(now, Ordering::Relaxed).max(now))
@@ -102,9 +116,21 @@ mod tests {
     #[test]
     fn drift_is_followed_and_jumps_are_not() {
         let clock = Clock::start_at(reading(1000, 5), 0);
-        assert_eq!(clock.read(reading(1010, 14)), Timestamp::from_secs(1010), "a second of drift");
-        assert_eq!(clock.read(reading(2_000_000_000, 24)), Timestamp::from_secs(1020), "set from 1970 to today");
-        assert_eq!(clock.read(reading(10, 34)), Timestamp::from_secs(1030), "and back");
+        assert_eq!(
+            clock.read(reading(1010, 14)),
+            Timestamp::from_secs(1010),
+            "a second of drift"
+        );
+        assert_eq!(
+            clock.read(reading(2_000_000_000, 24)),
+            Timestamp::from_secs(1020),
+            "set from 1970 to today"
+        );
+        assert_eq!(
+            clock.read(reading(10, 34)),
+            Timestamp::from_secs(1030),
+            "and back"
+        );
     }
 
     #[test]
@@ -121,10 +147,16 @@ mod tests {
         let set = reading(1_800_000_000, 10);
         assert_eq!(clock.jump_at(set), Some(1_799_999_990_000));
         clock.follow(1_799_999_990_000);
-        assert_eq!((clock.jump_at(set), clock.read(set)), (None, Timestamp::from_secs(1_800_000_000)));
+        assert_eq!(
+            (clock.jump_at(set), clock.read(set)),
+            (None, Timestamp::from_secs(1_800_000_000))
+        );
         let back = clock.jump_at(reading(1_700_000_000, 20)).expect("set back");
         clock.follow(back);
-        assert_eq!(clock.read(reading(1_700_000_001, 21)), Timestamp::from_secs(1_700_000_001));
+        assert_eq!(
+            clock.read(reading(1_700_000_001, 21)),
+            Timestamp::from_secs(1_700_000_001)
+        );
     }
 
     #[test]
@@ -132,12 +164,27 @@ mod tests {
         let month = 30 * 86_400;
         let journal = 1_800_000_000;
         let behind = Clock::start_at(reading(journal - month, 5), journal_ms(journal));
-        assert_eq!(behind.read(reading(journal - month, 5)), Timestamp::from_secs(i64::try_from(journal).unwrap_or(0)));
-        assert_eq!(behind.jump_at(reading(journal - month, 5)), Some(-journal_ms(month)), "the engine moves back");
+        assert_eq!(
+            behind.read(reading(journal - month, 5)),
+            Timestamp::from_secs(i64::try_from(journal).unwrap_or(0))
+        );
+        assert_eq!(
+            behind.jump_at(reading(journal - month, 5)),
+            Some(-journal_ms(month)),
+            "the engine moves back"
+        );
         let later = Clock::start_at(reading(journal + month, 5), journal_ms(journal));
-        assert_eq!(later.jump_at(reading(journal + month, 5)), None, "it was off for a month");
+        assert_eq!(
+            later.jump_at(reading(journal + month, 5)),
+            None,
+            "it was off for a month"
+        );
         let unset = Clock::start_at(reading(journal, 5), 90_000);
-        assert_eq!(unset.jump_at(reading(journal, 5)), Some(journal_ms(journal) - 90_000), "written in 1970");
+        assert_eq!(
+            unset.jump_at(reading(journal, 5)),
+            Some(journal_ms(journal) - 90_000),
+            "written in 1970"
+        );
     }
 
     fn journal_ms(seconds: u64) -> i64 {

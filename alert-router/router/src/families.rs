@@ -15,7 +15,15 @@ pub const RESULTS: &[&str] = &[
     "unknown_sender",
 ];
 /// How an attempt ended.
-pub const OUTCOMES: &[&str] = &["delivered", "refused", "retry", "gone", "message_gone", "ambiguous", "interrupted"];
+pub const OUTCOMES: &[&str] = &[
+    "delivered",
+    "refused",
+    "retry",
+    "gone",
+    "message_gone",
+    "ambiguous",
+    "interrupted",
+];
 /// The scope of Discord's rate limit; `none` if the 429 did not name it.
 pub const SCOPES: &[&str] = &["user", "global", "shared", "none"];
 
@@ -32,7 +40,8 @@ gjallarhorn_metrics::families! {
     pub OLDEST_UNDELIVERED = gauge "gjallarhorn_router_oldest_undelivered_seconds" Seconds [target];
     /// Notifications that wait to be sent.
     pub QUEUE_DEPTH = gauge "gjallarhorn_router_queue_depth" None [target];
-    /// Whether the target accepts messages (1), or was stopped because it is gone or its secret is wrong (0).
+    /// Whether the target accepts messages (1), or was stopped because it is gone or its secret is
+    /// wrong (0).
     pub TARGET_UP = gauge "gjallarhorn_router_target_up" None [target];
     /// Failed attempts since the last successful one.
     pub TARGET_FAILURES = gauge "gjallarhorn_router_target_consecutive_failures" None [target];
@@ -40,7 +49,8 @@ gjallarhorn_metrics::families! {
     pub LAST_DELIVERY = gauge "gjallarhorn_router_last_delivery_timestamp_seconds" Seconds [target];
     /// Responses with status 429, by the scope of the limit.
     pub RATE_LIMITED = counter "gjallarhorn_router_rate_limited_total" None [target, scope: SCOPES];
-    /// Notifications that were given up or refused for good since the start. The ledger has the reason of each.
+    /// Notifications that were given up or refused for good since the start. The ledger has the
+    /// reason of each.
     pub DEAD_LETTERS = counter "gjallarhorn_router_dead_letters_total" None [];
     /// Time since the last webhook of a sender.
     pub LAST_WEBHOOK_AGE = gauge "gjallarhorn_router_last_webhook_age_seconds" Seconds [sender];
@@ -70,7 +80,8 @@ gjallarhorn_metrics::families! {
     pub SENDER_AGE = gauge "gjallarhorn_router_sender_age_seconds" Seconds [source];
 }
 
-/// What `old_metric_labels` serves in place of the families with the same names. Both together would double every sum.
+/// What `old_metric_labels` serves in place of the families with the same names. Both together
+/// would double every sum.
 pub mod old_labels {
     /// [`super::RESULTS`], in the same order.
     pub const RESULTS: &[&str] = &[

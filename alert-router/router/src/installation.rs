@@ -8,10 +8,16 @@ use tracing::warn;
 /// Not a key of the configuration, which the image of an earlier release would refuse.
 const VARIABLE: &str = "GJALLARHORN_COMMANDS";
 
-/// The commands for runbooks and for the router's own alerts. A mistake in them is no reason to deliver no alert.
-#[expect(clippy::disallowed_methods, reason = "read once, and the same for the whole process")]
+/// The commands for runbooks and for the router's own alerts. A mistake in them is no reason to
+/// deliver no alert.
+#[expect(
+    clippy::disallowed_methods,
+    reason = "read once, and the same for the whole process"
+)]
 pub(crate) static COMMANDS: LazyLock<Commands> = LazyLock::new(|| {
-    let Ok(json) = std::env::var(VARIABLE) else { return Commands::default() };
+    let Ok(json) = std::env::var(VARIABLE) else {
+        return Commands::default();
+    };
     serde_json::from_str(&json).unwrap_or_else(|error| {
         warn!(%error, "{VARIABLE} is ignored: expected JSON such as [[\"old command\", \"new command\"]]");
         Commands::default()

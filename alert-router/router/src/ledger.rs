@@ -1,7 +1,7 @@
 //! The ledger: the history of alerts, read from the journal, as text or JSON.
 //!
-//! It has a read-only connection of its own, so it works with and without a running router. Every query uses an index and has a
-//! limit, so it is fast with a million alerts.
+//! It has a read-only connection of its own, so it works with and without a running router. Every
+//! query uses an index and has a limit, so it is fast with a million alerts.
 
 pub mod episodes;
 pub mod history;
@@ -52,20 +52,29 @@ struct Line {
     words: String,
 }
 
-/// What happened to a fingerprint, an alert's name, or a delivery; `None` if the ledger knows no such thing.
+/// What happened to a fingerprint, an alert's name, or a delivery; `None` if the ledger knows no
+/// such thing.
 ///
 /// # Errors
 /// [`LedgerError`].
 pub fn explain(directory: &Path, query: &str) -> Result<Option<String>, LedgerError> {
     let connection = open(directory)?;
     for (title, condition) in [
-        ("delivery", "a.seq IN (SELECT seq FROM inbox WHERE delivery = ?1)"),
+        (
+            "delivery",
+            "a.seq IN (SELECT seq FROM inbox WHERE delivery = ?1)",
+        ),
         ("fingerprint", "a.fingerprint = ?1"),
         ("alert", "a.name = ?1"),
     ] {
         let receipts = receipts(&connection, condition, query)?;
         if let Some(oldest) = receipts.iter().map(|receipt| receipt.line.seq).min() {
-            return Ok(Some(story(&connection, &format!("{title} {query}"), receipts, oldest)?));
+            return Ok(Some(story(
+                &connection,
+                &format!("{title} {query}"),
+                receipts,
+                oldest,
+            )?));
         }
     }
     delivery_without_alerts(&connection, query)
@@ -76,27 +85,55 @@ struct Receipt {
     line: Line,
 }
 
-fn receipts(connection: &Connection, condition: &str, query: &str) -> rusqlite::Result<Vec<Receipt>> {
+fn receipts(
+    connection: &Connection,
+    condition: &str,
+    query: &str,
+) -> rusqlite::Result<Vec<Receipt>> {
     let sql = format!(
         "SELECT a.seq, a.at_ms, a.grp, a.name, a.fingerprint, a.firing, a.starts_ms, i.source, i.delivery
          FROM alert a LEFT JOIN inbox i ON i.seq = a.seq WHERE {condition} ORDER BY a.seq DESC LIMIT {RECEIPTS}"
     );
-    connection.prepare(&sql)?.query_map([query], receipt)?.collect()
+    connection
+        .prepare(&sql)?
+        .query_map([query], receipt)?
+        .collect()
 }
 
 fn receipt(row: &Row<'_>) -> rusqlite::Result<Receipt> {
     let (name, fingerprint): (String, String) = (row.get(3)?, row.get(4)?);
     let state = if row.get(5)? { "firing" } else { "over" };
-    let source = row.get::<_, Option<String>>(7)?.unwrap_or_else(|| "a sender".into());
-    let delivery = row.get::<_, Option<String>>(8)?.unwrap_or_else(|| "forgotten".into());
+    let source = row
+        .get::<_, Option<String>>(7)?
+        .unwrap_or_else(|| "a sender".into());
+    let delivery = row
+        .get::<_, Option<String>>(8)?
+        .unwrap_or_else(|| "forgotten".into());
     let since = local(row.get(6)?);
-    let words = format!("received {name} ({fingerprint}) from {source}, {state}, began {since}, delivery {delivery}");
-    Ok(Receipt { group: row.get(2)?, line: Line { seq: row.get(0)?, at_ms: row.get(1)?, words } })
+    let words = format!(
+        "received {name} ({fingerprint}) from {source}, {state}, began {since}, delivery {delivery}"
+    );
+    Ok(Receipt {
+        group: row.get(2)?,
+        line: Line {
+            seq: row.get(0)?,
+            at_ms: row.get(1)?,
+            words,
+        },
+    })
 }
 
-fn story(connection: &Connection, title: &str, receipts: Vec<Receipt>, oldest: i64) -> rusqlite::Result<String> {
-    let groups: BTreeSet<String> =
-        receipts.iter().map(|receipt| receipt.group.clone()).filter(|group| !group.is_empty()).collect();
+fn story(
+    connection: &Connection,
+    title: &str,
+    receipts: Vec<Receipt>,
+    oldest: i64,
+) -> rusqlite::Result<String> {
+    let groups: BTreeSet<String> = receipts
+        .iter()
+        .map(|receipt| receipt.group.clone())
+        .filter(|group| !group.is_empty())
+        .collect();
     let mut text = format!("{title}\n");
     if receipts.len() as i64 == RECEIPTS {
         let _ = writeln!(text, "the last {RECEIPTS} receipts, and what followed:");
@@ -111,7 +148,11 @@ fn story(connection: &Connection, title: &str, receipts: Vec<Receipt>, oldest: i
         let _ = writeln!(text, "{}  {}", local(line.at_ms), line.words);
     }
     if !groups.is_empty() {
-        let _ = writeln!(text, "group {}", groups.into_iter().collect::<Vec<_>>().join(", "));
+        let _ = writeln!(
+            text,
+            "group {}",
+            groups.into_iter().collect::<Vec<_>>().join(", ")
+        );
     }
     Ok(text)
 }
@@ -123,15 +164,23 @@ fn decisions(connection: &Connection, group: &str, from: i64) -> rusqlite::Resul
          WHERE grp = ?1 AND seq >= ?2 AND what NOT IN ('Started', 'Delivered', 'Told') ORDER BY seq LIMIT {LINES}"
     );
     let line = |row: &Row<'_>| {
-        let (what, target, reason): (String, String, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
-        let target = if target.is_empty() { target } else { format!("{target}: ") };
+        let (what, target, reason): (String, String, String) =
+            (row.get(2)?, row.get(3)?, row.get(4)?);
+        let target = if target.is_empty() {
+            target
+        } else {
+            format!("{target}: ")
+        };
         Ok(Line {
             seq: row.get(0)?,
             at_ms: row.get(1)?,
             words: format!("  {target}{}, because {reason}", spaced(&what)),
         })
     };
-    connection.prepare(&sql)?.query_map((group, from), line)?.collect()
+    connection
+        .prepare(&sql)?
+        .query_map((group, from), line)?
+        .collect()
 }
 
 fn attempts(connection: &Connection, group: &str, from: i64) -> rusqlite::Result<Vec<Line>> {
@@ -140,23 +189,41 @@ fn attempts(connection: &Connection, group: &str, from: i64) -> rusqlite::Result
          FROM decision d JOIN attempt a ON a.seq = d.seq
          WHERE d.grp = ?1 AND d.seq >= ?2 AND d.what = 'Started' ORDER BY d.seq LIMIT {LINES}"
     );
-    connection.prepare(&sql)?.query_map((group, from), attempt)?.collect()
+    connection
+        .prepare(&sql)?
+        .query_map((group, from), attempt)?
+        .collect()
 }
 
 fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
     let at_ms: i64 = row.get(1)?;
     let (target, number, what): (String, i64, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
-    let end = match (row.get::<_, Option<i64>>(5)?, row.get::<_, Option<String>>(6)?) {
+    let end = match (
+        row.get::<_, Option<i64>>(5)?,
+        row.get::<_, Option<String>>(6)?,
+    ) {
         (Some(ended), Some(outcome)) => {
-            let detail = row.get::<_, Option<String>>(7)?.filter(|detail| !detail.is_empty());
-            let message = row.get::<_, Option<String>>(8)?.map(|id| format!(", message {id}"));
+            let detail = row
+                .get::<_, Option<String>>(7)?
+                .filter(|detail| !detail.is_empty());
+            let message = row
+                .get::<_, Option<String>>(8)?
+                .map(|id| format!(", message {id}"));
             let detail = detail.map(|detail| format!(" ({detail})"));
             let took = span(ended.saturating_sub(at_ms));
-            format!("{outcome} after {took}{}{}", detail.unwrap_or_default(), message.unwrap_or_default())
+            format!(
+                "{outcome} after {took}{}{}",
+                detail.unwrap_or_default(),
+                message.unwrap_or_default()
+            )
         }
         _ => "no answer yet".into(),
     };
-    Ok(Line { seq: row.get(0)?, at_ms, words: format!("  {target}: {what}, attempt {number}: {end}") })
+    Ok(Line {
+        seq: row.get(0)?,
+        at_ms,
+        words: format!("  {target}: {what}, attempt {number}: {end}"),
+    })
 }
 
 /// `TargetStopped` → `target stopped`.
@@ -171,21 +238,32 @@ fn spaced(what: &str) -> String {
     words
 }
 
-fn delivery_without_alerts(connection: &Connection, query: &str) -> Result<Option<String>, LedgerError> {
+fn delivery_without_alerts(
+    connection: &Connection,
+    query: &str,
+) -> Result<Option<String>, LedgerError> {
     let sql = "SELECT at_ms, source, readable FROM inbox WHERE delivery = ? LIMIT 1";
     let mut statement = connection.prepare(sql)?;
     let found = statement.query_map([query], |row| {
-        let state = if row.get(2)? { "without a new alert" } else { "that could not be read; its bytes are kept" };
+        let state = if row.get(2)? {
+            "without a new alert"
+        } else {
+            "that could not be read; its bytes are kept"
+        };
         Ok(format!(
             "delivery {query}\n{}  received a webhook from {} {state}\n",
             local(row.get(0)?),
             row.get::<_, String>(1)?
         ))
     })?;
-    Ok(found.collect::<rusqlite::Result<Vec<_>>>()?.into_iter().next())
+    Ok(found
+        .collect::<rusqlite::Result<Vec<_>>>()?
+        .into_iter()
+        .next())
 }
 
-/// The latest things that went wrong: attempts that did not deliver, and what was stopped, dropped or given up.
+/// The latest things that went wrong: attempts that did not deliver, and what was stopped, dropped
+/// or given up.
 ///
 /// # Errors
 /// [`LedgerError`].
@@ -198,19 +276,34 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
         "SELECT seq, at_ms, what, target, reason FROM (SELECT * FROM decision ORDER BY seq DESC LIMIT 10000)
         WHERE what IN ('DeadLetter', 'TargetStopped', 'Dropped', 'Unrouted', 'Unreadable', 'SenderSilent', 'MessageDeleted',
         'CardLost') OR (what = 'Opened' AND reason LIKE '%its token is refused%') LIMIT 20";
-    let mut lines: Vec<Line> = connection.prepare(attempts)?.query_map([], attempt)?.collect::<Result<_, _>>()?;
+    let mut lines: Vec<Line> = connection
+        .prepare(attempts)?
+        .query_map([], attempt)?
+        .collect::<Result<_, _>>()?;
     let decision = |row: &Row<'_>| {
-        let (what, target, reason): (String, String, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
-        Ok(Line { seq: row.get(0)?, at_ms: row.get(1)?, words: format!("  {target} {}: {reason}", spaced(&what)) })
+        let (what, target, reason): (String, String, String) =
+            (row.get(2)?, row.get(3)?, row.get(4)?);
+        Ok(Line {
+            seq: row.get(0)?,
+            at_ms: row.get(1)?,
+            words: format!("  {target} {}: {reason}", spaced(&what)),
+        })
     };
-    lines.extend(connection.prepare(decisions)?.query_map([], decision)?.collect::<Result<Vec<_>, _>>()?);
+    lines.extend(
+        connection
+            .prepare(decisions)?
+            .query_map([], decision)?
+            .collect::<Result<Vec<_>, _>>()?,
+    );
     lines.sort_by_key(|line| line.seq);
     if lines.is_empty() {
         return Ok("nothing went wrong lately: every attempt was delivered\n".into());
     }
-    Ok(lines.iter().fold(String::from("what went wrong lately:\n"), |text, line| {
-        text + &format!("{}  {}\n", local(line.at_ms), line.words.trim_start())
-    }))
+    Ok(lines
+        .iter()
+        .fold(String::from("what went wrong lately:\n"), |text, line| {
+            text + &format!("{}  {}\n", local(line.at_ms), line.words.trim_start())
+        }))
 }
 
 /// Rows of one answer; ask again with `next`.
@@ -223,8 +316,18 @@ const MOST: i64 = 500;
 pub fn since(directory: &Path, since: i64) -> Result<String, LedgerError> {
     let connection = open(directory)?;
     let mut rows = Vec::new();
-    rows.extend(read(&connection, "SELECT seq, at_ms, delivery, source, readable FROM inbox", since, webhook)?);
-    rows.extend(read(&connection, "SELECT seq, at_ms, what, grp, target, reason FROM decision", since, decision)?);
+    rows.extend(read(
+        &connection,
+        "SELECT seq, at_ms, delivery, source, readable FROM inbox",
+        since,
+        webhook,
+    )?);
+    rows.extend(read(
+        &connection,
+        "SELECT seq, at_ms, what, grp, target, reason FROM decision",
+        since,
+        decision,
+    )?);
     rows.extend(read(
         &connection,
         "SELECT seq, at_ms, target, number, what, ended_ms, outcome, detail, remote FROM attempt",
@@ -233,7 +336,9 @@ pub fn since(directory: &Path, since: i64) -> Result<String, LedgerError> {
     )?);
     rows.sort_by_key(|(seq, _)| *seq);
     // Each kind stops at its limit; beyond the lowest of those the picture is not whole.
-    let whole = rows.get(usize::try_from(MOST).unwrap_or(0)).map(|(seq, _)| *seq);
+    let whole = rows
+        .get(usize::try_from(MOST).unwrap_or(0))
+        .map(|(seq, _)| *seq);
     rows.retain(|(seq, _)| whole.is_none_or(|end| *seq < end));
     let next = rows.last().map_or(since, |(seq, _)| *seq);
     let rows: Vec<Value> = rows.into_iter().map(|(_, row)| row).collect();

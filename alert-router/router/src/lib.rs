@@ -1,9 +1,10 @@
 //! The alert router: webhook in, durable journal, Discord and email out.
 //!
-//! The path of an alert: [`endpoint`] receives a webhook, the [`event_loop`] has the [`journal`] write it and applies it to the
-//! engine, and then the sender gets its 200. The engine (a crate of its own) decides what each target should be sent. A
-//! [`worker`] sends it through the transport of its target ([`targets`]), and the outcome comes back as an event. [`serve`]
-//! puts the parts together, [`verbs`] is the command line.
+//! The path of an alert: [`endpoint`] receives a webhook, the [`event_loop`] has the [`journal`]
+//! write it and applies it to the engine, and then the sender gets its 200. The engine (a crate of
+//! its own) decides what each target should be sent. A [`worker`] sends it through the transport of
+//! its target ([`targets`]), and the outcome comes back as an event. [`serve`] puts the parts
+//! together, [`verbs`] is the command line.
 
 pub mod alerts;
 pub mod api;

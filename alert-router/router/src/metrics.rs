@@ -1,7 +1,8 @@
-//! The router's counters and histograms. The `prometheus` crate keeps the values, the family table has the names.
+//! The router's counters and histograms. The `prometheus` crate keeps the values, the family table
+//! has the names.
 //!
-//! A counter is made from the row of the table it belongs to, so its name and help cannot differ; [`Metrics::show`]
-//! hands what was gathered to the common encoder.
+//! A counter is made from the row of the table it belongs to, so its name and help cannot differ;
+//! [`Metrics::show`] hands what was gathered to the common encoder.
 
 use std::time::Duration;
 
@@ -42,7 +43,10 @@ impl Metrics {
     pub fn new() -> Result<Self, prometheus::Error> {
         let made = Metrics {
             webhooks: counters(&families::WEBHOOKS)?,
-            webhook_duration: Histogram::with_opts(buckets(&families::WEBHOOK_DURATION.definition, QUICK))?,
+            webhook_duration: Histogram::with_opts(buckets(
+                &families::WEBHOOK_DURATION.definition,
+                QUICK,
+            ))?,
             deliveries: counters(&families::DELIVERIES)?,
             notification_latency: HistogramVec::new(
                 buckets(&families::NOTIFICATION_LATENCY.definition, SLOW),
@@ -55,8 +59,12 @@ impl Metrics {
             heartbeats: counters(&families::HEARTBEATS)?,
             old_labels: false,
         };
-        JournalError::WORDS.iter().for_each(|word| drop(made.journal_errors.with_label_values(&[word])));
-        ["ok", "failed", "withheld"].iter().for_each(|word| drop(made.heartbeats.with_label_values(&[word])));
+        JournalError::WORDS
+            .iter()
+            .for_each(|word| drop(made.journal_errors.with_label_values(&[word])));
+        ["ok", "failed", "withheld"]
+            .iter()
+            .for_each(|word| drop(made.heartbeats.with_label_values(&[word])));
         Ok(made)
     }
 
@@ -68,14 +76,20 @@ impl Metrics {
 
     /// Creates all series of a target with the value 0, so that `rate()` sees the first failure.
     pub fn expect_target(&self, target: &str) {
-        families::OUTCOMES.iter().for_each(|outcome| drop(self.deliveries.with_label_values(&[target, outcome])));
-        families::SCOPES.iter().for_each(|scope| drop(self.rate_limited.with_label_values(&[target, scope])));
+        families::OUTCOMES
+            .iter()
+            .for_each(|outcome| drop(self.deliveries.with_label_values(&[target, outcome])));
+        families::SCOPES
+            .iter()
+            .for_each(|scope| drop(self.rate_limited.with_label_values(&[target, scope])));
         drop(self.notification_latency.with_label_values(&[target]));
     }
 
     /// The same for a sender.
     pub fn expect_sender(&self, source: &str) {
-        families::RESULTS.iter().for_each(|result| drop(self.webhooks.with_label_values(&[source, result])));
+        families::RESULTS
+            .iter()
+            .for_each(|result| drop(self.webhooks.with_label_values(&[source, result])));
     }
 
     /// A webhook was answered.
@@ -88,7 +102,9 @@ impl Metrics {
     pub fn committed(&self, took: Duration, failure: Option<&JournalError>) {
         self.commit.observe(took.as_secs_f64());
         if let Some(failure) = failure {
-            self.journal_errors.with_label_values(&[failure.word()]).inc();
+            self.journal_errors
+                .with_label_values(&[failure.word()])
+                .inc();
         }
     }
 
@@ -99,7 +115,9 @@ impl Metrics {
             Event::Interrupted { attempt } => (attempt, "interrupted"),
             _ => return,
         };
-        self.deliveries.with_label_values(&[attempt.target.0.as_str(), outcome]).inc();
+        self.deliveries
+            .with_label_values(&[attempt.target.0.as_str(), outcome])
+            .inc();
     }
 
     /// Notifications were given up.
@@ -109,12 +127,17 @@ impl Metrics {
 
     /// A notification was delivered, this long after its webhook was accepted.
     pub fn told(&self, target: &str, after: Duration) {
-        self.notification_latency.with_label_values(&[target]).observe(after.as_secs_f64());
+        self.notification_latency
+            .with_label_values(&[target])
+            .observe(after.as_secs_f64());
     }
 
     /// A response with status 429.
     pub fn rate_limited(&self, target: &str, scope: Option<&str>) {
-        let scope = families::SCOPES.iter().find(|word| Some(**word) == scope).unwrap_or(&"none");
+        let scope = families::SCOPES
+            .iter()
+            .find(|word| Some(**word) == scope)
+            .unwrap_or(&"none");
         self.rate_limited.with_label_values(&[target, scope]).inc();
     }
 
@@ -128,7 +151,11 @@ impl Metrics {
         self.show_webhooks(page);
         histograms(page, &families::WEBHOOK_DURATION, &self.webhook_duration);
         counts(page, &families::DELIVERIES, &self.deliveries);
-        histograms(page, &families::NOTIFICATION_LATENCY, &self.notification_latency);
+        histograms(
+            page,
+            &families::NOTIFICATION_LATENCY,
+            &self.notification_latency,
+        );
         counts(page, &families::RATE_LIMITED, &self.rate_limited);
         page.push(&families::DEAD_LETTERS, [], self.dead_letters.get());
         histograms(page, &families::JOURNAL_COMMIT, &self.commit);
@@ -145,7 +172,10 @@ impl Metrics {
         }
         for metric in gathered(&self.webhooks) {
             let [sender, result] = labels(&families::WEBHOOKS.definition, &metric);
-            let old = families::RESULTS.iter().zip(old_labels::RESULTS).find(|(current, _)| **current == result);
+            let old = families::RESULTS
+                .iter()
+                .zip(old_labels::RESULTS)
+                .find(|(current, _)| **current == result);
             page.push(
                 &old_labels::WEBHOOKS,
                 [sender, old.map_or(result, |(_, old)| old)],
@@ -177,33 +207,78 @@ fn buckets(definition: &Definition, bounds: &[f64]) -> HistogramOpts {
 }
 
 fn counters<const N: usize>(family: &Family<N>) -> Result<IntCounterVec, prometheus::Error> {
-    let labels: Vec<_> = family.definition.labels.iter().map(|label| label.name).collect();
+    let labels: Vec<_> = family
+        .definition
+        .labels
+        .iter()
+        .map(|label| label.name)
+        .collect();
     IntCounterVec::new(opts(&family.definition), &labels)
 }
 
 /// The gathered labels of a metric, in the table's order.
-fn labels<'a, const N: usize>(definition: &Definition, metric: &'a prometheus::proto::Metric) -> [&'a str; N] {
-    let value = |name: &str| metric.get_label().iter().find(|pair| pair.name() == name).map_or("", |pair| pair.value());
-    std::array::from_fn(|index| definition.labels.get(index).map_or("", |label| value(label.name)))
+fn labels<'a, const N: usize>(
+    definition: &Definition,
+    metric: &'a prometheus::proto::Metric,
+) -> [&'a str; N] {
+    let value = |name: &str| {
+        metric
+            .get_label()
+            .iter()
+            .find(|pair| pair.name() == name)
+            .map_or("", |pair| pair.value())
+    };
+    std::array::from_fn(|index| {
+        definition
+            .labels
+            .get(index)
+            .map_or("", |label| value(label.name))
+    })
 }
 
 fn gathered(collector: &impl Collector) -> impl Iterator<Item = prometheus::proto::Metric> {
-    collector.collect().into_iter().flat_map(|mut family: MetricFamily| family.take_metric())
+    collector
+        .collect()
+        .into_iter()
+        .flat_map(|mut family: MetricFamily| family.take_metric())
 }
 
-fn counts<const N: usize>(page: &mut SnapshotBuilder, family: &Family<N>, collector: &impl Collector) {
+fn counts<const N: usize>(
+    page: &mut SnapshotBuilder,
+    family: &Family<N>,
+    collector: &impl Collector,
+) {
     for metric in gathered(collector) {
-        page.push(family, labels(&family.definition, &metric), metric.get_counter().get_value());
+        page.push(
+            family,
+            labels(&family.definition, &metric),
+            metric.get_counter().get_value(),
+        );
     }
 }
 
-fn histograms<const N: usize>(page: &mut SnapshotBuilder, family: &HistogramFamily<N>, collector: &impl Collector) {
+fn histograms<const N: usize>(
+    page: &mut SnapshotBuilder,
+    family: &HistogramFamily<N>,
+    collector: &impl Collector,
+) {
     for metric in gathered(collector) {
         let histogram = metric.get_histogram();
-        let bounds = histogram.get_bucket().iter().map(|bucket| (bucket.upper_bound(), bucket.cumulative_count()));
+        let bounds = histogram
+            .get_bucket()
+            .iter()
+            .map(|bucket| (bucket.upper_bound(), bucket.cumulative_count()));
         let buckets: Vec<_> = bounds.collect();
         let (sum, count) = (histogram.get_sample_sum(), histogram.get_sample_count());
-        page.push_histogram(family, labels(&family.definition, &metric), &Cumulative { buckets: &buckets, sum, count });
+        page.push_histogram(
+            family,
+            labels(&family.definition, &metric),
+            &Cumulative {
+                buckets: &buckets,
+                sum,
+                count,
+            },
+        );
     }
 }
 

@@ -13,7 +13,8 @@ pub(crate) const PREVIEW: &str = "preview";
 /// The longest name of a host.
 const MAX_NAME: usize = 253;
 
-/// Whether a text may be the name of a target or a sender, which appears in paths, metrics and pages.
+/// Whether a text may be the name of a target or a sender, which appears in paths, metrics and
+/// pages.
 #[must_use]
 pub fn is_name(name: &str) -> bool {
     let allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
@@ -30,7 +31,11 @@ pub fn is_host(name: &str) -> bool {
 /// Whether a host name or address is this machine, whatever a resolver would say.
 #[must_use]
 pub fn is_this_machine(host: &str) -> bool {
-    host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+    host == "localhost"
+        || host
+            .trim_matches(['[', ']'])
+            .parse::<IpAddr>()
+            .is_ok_and(|address| address.is_loopback())
 }
 
 /// The host of a URL. An IPv6 address keeps its brackets.
@@ -40,5 +45,9 @@ pub(crate) fn host_of(url: &str) -> Option<String> {
 
 /// `HOST:PORT` of a URL.
 pub(crate) fn address(url: &str) -> Option<String> {
-    Some(format!("{}:{}", host_of(url)?, Url::parse(url).ok()?.port_or_known_default()?))
+    Some(format!(
+        "{}:{}",
+        host_of(url)?,
+        Url::parse(url).ok()?.port_or_known_default()?
+    ))
 }

@@ -39,14 +39,27 @@ impl Messages {
     /// All messages, the newest first.
     #[must_use]
     pub fn all(&self) -> Vec<Message> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .iter()
+            .cloned()
+            .collect()
     }
 
     /// Edits the message `id`; false if it is no longer kept.
-    pub(super) fn edit(&self, id: &str, at: Timestamp, mut discord: DiscordMessage, mut mail: MailMessage) -> bool {
+    pub(super) fn edit(
+        &self,
+        id: &str,
+        at: Timestamp,
+        mut discord: DiscordMessage,
+        mut mail: MailMessage,
+    ) -> bool {
         shorten(&mut discord, &mut mail);
         let mut messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let Some(message) = messages.iter_mut().find(|message| message.id == id) else { return false };
+        let Some(message) = messages.iter_mut().find(|message| message.id == id) else {
+            return false;
+        };
         message.edited = Some(at);
         message.discord = discord;
         message.mails.push(mail);
@@ -57,7 +70,10 @@ impl Messages {
 
     /// Adds a message; the oldest one makes room.
     pub(super) fn post(&self, mut message: Message) {
-        message.mails.iter_mut().for_each(|mail| shorten(&mut message.discord, mail));
+        message
+            .mails
+            .iter_mut()
+            .for_each(|mail| shorten(&mut message.discord, mail));
         let mut messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         messages.push_front(message);
         messages.truncate(MOST);
@@ -65,11 +81,16 @@ impl Messages {
 }
 
 fn shorten(discord: &mut DiscordMessage, mail: &mut MailMessage) {
-    let lists = discord.attachment.iter_mut().chain(&mut mail.attachment).map(|file| &mut file.text);
+    let lists = discord
+        .attachment
+        .iter_mut()
+        .chain(&mut mail.attachment)
+        .map(|file| &mut file.text);
     lists.chain([&mut mail.text, &mut mail.html]).for_each(cut);
 }
 
-/// Cuts a text to [`MOST_TEXT`] at the end of a line, because an HTML list has one element per line.
+/// Cuts a text to [`MOST_TEXT`] at the end of a line, because an HTML list has one element per
+/// line.
 fn cut(text: &mut String) {
     if text.len() > MOST_TEXT {
         let most = text.floor_char_boundary(MOST_TEXT);
@@ -90,14 +111,28 @@ mod tests {
     #[test]
     fn long_lists_are_cut_at_the_end_of_a_line() {
         let list = "<li>ö</li>\n".repeat(100_000);
-        let file = Attachment { name: "alerts.txt".into(), text: list.clone() };
-        let mut discord = DiscordMessage { attachment: Some(file.clone()), ..DiscordMessage::default() };
-        let mut mail =
-            MailMessage { text: list, html: "short".into(), attachment: Some(file), ..MailMessage::default() };
+        let file = Attachment {
+            name: "alerts.txt".into(),
+            text: list.clone(),
+        };
+        let mut discord = DiscordMessage {
+            attachment: Some(file.clone()),
+            ..DiscordMessage::default()
+        };
+        let mut mail = MailMessage {
+            text: list,
+            html: "short".into(),
+            attachment: Some(file),
+            ..MailMessage::default()
+        };
         shorten(&mut discord, &mut mail);
         let files = [discord.attachment, mail.attachment].map(|file| file.unwrap_or_default().text);
         for text in files.into_iter().chain([mail.text]) {
-            assert!(text.capacity() < MOST_TEXT + 64 && text.contains("</li>\n… and 11"), "{} bytes", text.len());
+            assert!(
+                text.capacity() < MOST_TEXT + 64 && text.contains("</li>\n… and 11"),
+                "{} bytes",
+                text.len()
+            );
         }
         assert_eq!(mail.html, "short");
     }

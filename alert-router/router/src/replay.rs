@@ -25,7 +25,10 @@ impl Replay {
     /// Replays everything that can be read.
     #[must_use]
     pub fn of(policy: Policy, stored: &StoredState) -> Replay {
-        let checkpoint = stored.checkpoint.as_ref().map(|(_, bytes)| bytes.as_slice());
+        let checkpoint = stored
+            .checkpoint
+            .as_ref()
+            .map(|(_, bytes)| bytes.as_slice());
         let mut replay = Replay {
             engine: Engine::new(policy.clone()).with_commands(COMMANDS.clone()),
             rows: Vec::new(),
@@ -44,12 +47,17 @@ impl Replay {
             .events
             .iter()
             .take_while(|row| {
-                may_be_old && ![CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str())
+                may_be_old
+                    && ![CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED]
+                        .contains(&row.kind.as_str())
             })
             .count();
         let (old, current) = stored.events.split_at(old);
         if !old.is_empty() {
-            replay.engine.set_policy(Policy { inhibit_rules: Vec::new(), ..policy.clone() });
+            replay.engine.set_policy(Policy {
+                inhibit_rules: Vec::new(),
+                ..policy.clone()
+            });
             replay.events(old, stored.ledger, apply_format_1);
             replay.engine.set_policy(policy);
         }
@@ -60,7 +68,14 @@ impl Replay {
     /// Adds to what was noticed when the journal was opened that a part of it could not be read.
     #[must_use]
     pub fn noted(&self, note: Note) -> Note {
-        if self.is_complete { note } else { Note { lost: Some(Loss::Unreadable), ..note } }
+        if self.is_complete {
+            note
+        } else {
+            Note {
+                lost: Some(Loss::Unreadable),
+                ..note
+            }
+        }
     }
 
     fn events(
@@ -71,7 +86,9 @@ impl Replay {
     ) {
         for row in events {
             match apply(&mut self.engine, row) {
-                Some(rows) => self.rows.extend(rows.into_iter().filter(|_| row.seq > in_ledger)),
+                Some(rows) => self
+                    .rows
+                    .extend(rows.into_iter().filter(|_| row.seq > in_ledger)),
                 None => {
                     error!(seq = row.seq, kind = %row.kind, "cannot read an event of the journal");
                     self.is_complete = false;
@@ -81,9 +98,16 @@ impl Replay {
     }
 }
 
-/// The size of a webhook was checked when it was accepted, against a limit that may be above the default.
+/// The size of a webhook was checked when it was accepted, against a limit that may be above the
+/// default.
 fn read(row: &StoredEvent) -> Option<Event> {
-    rows::read(row, &Limits { bytes: usize::MAX, ..Limits::default() })
+    rows::read(
+        row,
+        &Limits {
+            bytes: usize::MAX,
+            ..Limits::default()
+        },
+    )
 }
 
 fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
@@ -98,7 +122,9 @@ fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
 }
 
 fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
-    let old = read(row).map(Format1Event::Current).or_else(|| Format1Event::read(&row.body))?;
+    let old = read(row)
+        .map(Format1Event::Current)
+        .or_else(|| Format1Event::read(&row.body))?;
     let at = Timestamp(row.at_ms);
     let decisions = engine.apply_format_1(at, &old);
     let event = match old {

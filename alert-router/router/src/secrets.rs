@@ -1,7 +1,9 @@
-//! All secrets of the configuration, in memory. Their files are read again every half minute and at a reload.
+//! All secrets of the configuration, in memory. Their files are read again every half minute and at
+//! a reload.
 //!
-//! The event loop must not read files, so another thread calls [`Secrets::refresh`]. If a file cannot be read, the last secret
-//! stays valid, because a file that is replaced may be missing for a moment.
+//! The event loop must not read files, so another thread calls [`Secrets::refresh`]. If a file
+//! cannot be read, the last secret stays valid, because a file that is replaced may be missing for
+//! a moment.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -30,8 +32,14 @@ impl Credentials {
     pub fn read(secrets: &[&SecretFile], certificates: &[&Path]) -> Result<Self, Failure> {
         let secrets = Arc::new(Secrets::open(secrets.iter().copied(), &environment)?);
         let read = |path: &&Path| Ok((path.to_path_buf(), bounded::read(path, PEM_BYTES)?));
-        let certificates = certificates.iter().map(read).collect::<Result<_, Failure>>()?;
-        Ok(Credentials { secrets, certificates: Arc::new(certificates) })
+        let certificates = certificates
+            .iter()
+            .map(read)
+            .collect::<Result<_, Failure>>()?;
+        Ok(Credentials {
+            secrets,
+            certificates: Arc::new(certificates),
+        })
     }
 
     /// A certificate file that was read.
@@ -44,7 +52,10 @@ impl Credentials {
 /// Secrets without certificates.
 impl From<Arc<Secrets>> for Credentials {
     fn from(secrets: Arc<Secrets>) -> Credentials {
-        Credentials { secrets, certificates: Arc::default() }
+        Credentials {
+            secrets,
+            certificates: Arc::default(),
+        }
     }
 }
 
@@ -67,27 +78,43 @@ impl Secrets {
         for place in places {
             held.insert(key(place), (place.clone(), place.read(environment)?));
         }
-        Ok(Secrets { held: RwLock::new(held) })
+        Ok(Secrets {
+            held: RwLock::new(held),
+        })
     }
 
     /// The secret of a place; `None` if it was not opened.
     #[must_use]
     pub fn get(&self, place: &SecretFile) -> Option<Secret> {
-        self.held.read().unwrap_or_else(PoisonError::into_inner).get(&key(place)).map(|(_, secret)| secret.clone())
+        self.held
+            .read()
+            .unwrap_or_else(PoisonError::into_inner)
+            .get(&key(place))
+            .map(|(_, secret)| secret.clone())
     }
 
     /// Holds a secret that is not in its file yet.
     pub fn hold(&self, place: &SecretFile, secret: Secret) {
-        self.held.write().unwrap_or_else(PoisonError::into_inner).insert(key(place), (place.clone(), secret));
+        self.held
+            .write()
+            .unwrap_or_else(PoisonError::into_inner)
+            .insert(key(place), (place.clone(), secret));
     }
 
     /// Reads all files again; how many secrets have changed. Blocks.
     pub fn refresh(&self, environment: Environment<'_>) -> usize {
-        let places: Vec<SecretFile> =
-            self.held.read().unwrap_or_else(PoisonError::into_inner).values().map(|(place, _)| place.clone()).collect();
+        let places: Vec<SecretFile> = self
+            .held
+            .read()
+            .unwrap_or_else(PoisonError::into_inner)
+            .values()
+            .map(|(place, _)| place.clone())
+            .collect();
         let mut changed = 0;
         for place in places {
-            let Ok(secret) = place.read(environment) else { continue };
+            let Ok(secret) = place.read(environment) else {
+                continue;
+            };
             let mut held = self.held.write().unwrap_or_else(PoisonError::into_inner);
             if let Some((_, old)) = held.get_mut(&key(&place)).filter(|(_, old)| *old != secret) {
                 *old = secret;

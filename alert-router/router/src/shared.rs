@@ -4,7 +4,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use gjallarhorn_engine::{Draft, Engine, Next, Notification, PartnerView, SenderStatus, TargetName, TargetStatus};
+use gjallarhorn_engine::{
+    Draft, Engine, Next, Notification, PartnerView, SenderStatus, TargetName, TargetStatus,
+};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -14,11 +16,12 @@ use crate::metrics::Metrics;
 use crate::names::is_name;
 use crate::previews::Messages;
 
-/// How old the last question to the partner may be when a notification is sent. A router that was frozen for longer asks first, because
-/// the partner may have taken over.
+/// How old the last question to the partner may be when a notification is sent. A router that was
+/// frozen for longer asks first, because the partner may have taken over.
 const FRESH: Duration = Duration::from_secs(15);
 
-/// Shared by the webhook endpoint, the workers, the pages and the event loop. Only the event loop changes the engine.
+/// Shared by the webhook endpoint, the workers, the pages and the event loop. Only the event loop
+/// changes the engine.
 #[derive(Debug)]
 pub struct Shared {
     /// A std mutex: held for microseconds, never across an await.
@@ -81,7 +84,8 @@ impl Shared {
     #[must_use]
     pub fn new(engine: Engine, clock: Clock, metrics: Metrics) -> Arc<Self> {
         let (changed, _) = watch::channel(0);
-        let (engine, previews, journal) = (Mutex::new(engine), Messages::default(), Mutex::default());
+        let (engine, previews, journal) =
+            (Mutex::new(engine), Messages::default(), Mutex::default());
         let arrivals = Arrivals::new(Instant::now());
         let (site, weekly_report, changes, partner) = Default::default();
         Arc::new(Shared {
@@ -121,24 +125,34 @@ impl Shared {
         self.arrivals.report(Instant::now())
     }
 
-    /// The senders, without the sources of the router's own alerts: these prove nothing about the path of an alert.
+    /// The senders, without the sources of the router's own alerts: these prove nothing about the
+    /// path of an alert.
     #[must_use]
     pub fn senders(&self) -> Vec<(String, SenderStatus)> {
         let engine = self.engine();
-        let senders = engine.senders().filter(|(name, _)| is_name(name) && *name != "gjallarhorn-router");
-        senders.map(|(name, status)| (name.to_owned(), status)).collect()
+        let senders = engine
+            .senders()
+            .filter(|(name, _)| is_name(name) && *name != "gjallarhorn-router");
+        senders
+            .map(|(name, status)| (name.to_owned(), status))
+            .collect()
     }
 
     /// Every target and how it is doing, by name.
     #[must_use]
     pub fn targets(&self) -> Vec<(TargetName, TargetStatus)> {
         let (partner, engine, now) = (self.partner(), self.engine(), self.clock.now());
-        let status = |name: &TargetName| Some((name.clone(), engine.status_beside(name, now, &partner.view)?));
+        let status = |name: &TargetName| {
+            Some((
+                name.clone(),
+                engine.status_beside(name, now, &partner.view)?,
+            ))
+        };
         engine.policy().targets.keys().filter_map(status).collect()
     }
 
-    /// The engine. It is used even if another thread panicked while holding it, because events are applied as a whole and
-    /// the router must go on.
+    /// The engine. It is used even if another thread panicked while holding it, because events are
+    /// applied as a whole and the router must go on.
     pub fn engine(&self) -> MutexGuard<'_, Engine> {
         self.engine.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -147,23 +161,35 @@ impl Shared {
     #[must_use]
     pub fn next(&self, target: &TargetName, combine: bool) -> Next {
         let partner = self.partner();
-        let view = partner.asked_at.is_some_and(|at| at.elapsed() < FRESH).then_some(&partner.view);
-        self.engine().next_beside(target, self.clock.now(), combine, view)
+        let view = partner
+            .asked_at
+            .is_some_and(|at| at.elapsed() < FRESH)
+            .then_some(&partner.view);
+        self.engine()
+            .next_beside(target, self.clock.now(), combine, view)
     }
 
-    /// Whether this router should use a target now for something other than notifications. A standby leaves that to the primary.
+    /// Whether this router should use a target now for something other than notifications. A
+    /// standby leaves that to the primary.
     pub(crate) fn may_use(&self, target: &TargetName) -> bool {
         let is_due = matches!(self.next(target, false), Next::Notification(_));
         let (partner, engine) = (self.partner(), self.engine());
-        let is_busy = is_due || engine.in_flight().iter().any(|attempt| attempt.target == *target);
-        let must_ask_first = engine.policy().is_pair() && partner.asked_at.is_none_or(|at| at.elapsed() >= FRESH);
+        let is_busy = is_due
+            || engine
+                .in_flight()
+                .iter()
+                .any(|attempt| attempt.target == *target);
+        let must_ask_first =
+            engine.policy().is_pair() && partner.asked_at.is_none_or(|at| at.elapsed() >= FRESH);
         let is_left_to_primary = engine.policy().is_standby() && partner.view.reaches(target);
         !(is_busy || must_ask_first || is_left_to_primary)
     }
 
     /// The targets of the weekly report.
     pub(crate) fn weekly_report(&self) -> MutexGuard<'_, Vec<TargetName>> {
-        self.weekly_report.lock().unwrap_or_else(PoisonError::into_inner)
+        self.weekly_report
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
     /// What a notification says.
@@ -198,7 +224,10 @@ impl Shared {
     /// Whether the journal can be written.
     #[must_use]
     pub fn journal(&self) -> JournalState {
-        self.journal.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.journal
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 
     /// Changes the state of the journal; only the event loop does.

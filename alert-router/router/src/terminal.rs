@@ -22,7 +22,11 @@ pub(crate) fn ask(question: &str, usual: &str) -> Result<String> {
     let shown = if usual.is_empty() { "none" } else { usual };
     prompt(&format!("{question} [{shown}]: "))?;
     let answer = line()?;
-    Ok(if answer.is_empty() { usual.to_owned() } else { answer })
+    Ok(if answer.is_empty() {
+        usual.to_owned()
+    } else {
+        answer
+    })
 }
 
 /// Asks for a secret, which the terminal does not show. `None` without an answer.
@@ -37,7 +41,9 @@ pub(crate) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> 
         print("\n");
     }
     drop(hidden);
-    Ok(Some(answer?).filter(|answer| !answer.is_empty()).map(Secret::new))
+    Ok(Some(answer?)
+        .filter(|answer| !answer.is_empty())
+        .map(Secret::new))
 }
 
 /// Asks a question with the answers yes and no.
@@ -46,7 +52,10 @@ pub(crate) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> 
 /// Standard input has ended.
 pub(crate) fn ask_yes(question: &str, usual: bool) -> Result<bool> {
     loop {
-        prompt(&format!("{question} [{}]: ", if usual { "Y/n" } else { "y/N" }))?;
+        prompt(&format!(
+            "{question} [{}]: ",
+            if usual { "Y/n" } else { "y/N" }
+        ))?;
         match line()?.to_lowercase().as_str() {
             "" => return Ok(usual),
             "y" | "yes" => return Ok(true),
@@ -63,7 +72,11 @@ fn prompt(text: &str) -> Result<()> {
 
 fn line() -> Result<String> {
     let mut bytes = Vec::new();
-    io::stdin().lock().take(LIMIT_BYTES).read_until(b'\n', &mut bytes).context("read the answer")?;
+    io::stdin()
+        .lock()
+        .take(LIMIT_BYTES)
+        .read_until(b'\n', &mut bytes)
+        .context("read the answer")?;
     if bytes.is_empty() {
         print("\n");
         bail!("no answer, so nothing was changed. Run it in a terminal, or with --yes and flags");

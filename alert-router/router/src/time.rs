@@ -21,14 +21,24 @@ pub(crate) fn time_of_day(at: &Timestamp) -> String {
 
 /// `08:12` on the day of `now`, otherwise `Tue 3 Dec 08:12`.
 pub(crate) fn day_and_time(at: &Timestamp, now: &Timestamp) -> String {
-    formatted(at.0, if formatted(at.0, "%F") == formatted(now.0, "%F") { "%H:%M" } else { "%a %-d %b %H:%M" })
+    formatted(
+        at.0,
+        if formatted(at.0, "%F") == formatted(now.0, "%F") {
+            "%H:%M"
+        } else {
+            "%a %-d %b %H:%M"
+        },
+    )
 }
 
 /// A local time in the format of `strftime`.
 #[must_use]
 pub fn formatted(at_ms: i64, format: &str) -> String {
     match jiff::Timestamp::from_millisecond(at_ms) {
-        Ok(at) => at.to_zoned_datetime(TimeZone::system()).strftime(format).to_string(),
+        Ok(at) => at
+            .to_zoned_datetime(TimeZone::system())
+            .strftime(format)
+            .to_string(),
         Err(_) => format!("{at_ms} ms"),
     }
 }
@@ -36,7 +46,9 @@ pub fn formatted(at_ms: i64, format: &str) -> String {
 /// `2026-11-24T08:12:03Z`, as webhooks write it.
 #[must_use]
 pub fn rfc3339(at_ms: i64) -> String {
-    jiff::Timestamp::from_millisecond(at_ms).map(|at| at.to_string()).unwrap_or_default()
+    jiff::Timestamp::from_millisecond(at_ms)
+        .map(|at| at.to_string())
+        .unwrap_or_default()
 }
 
 /// This machine's zone, also for the time after its clock has been set.
@@ -45,20 +57,34 @@ pub fn zone(now: Timestamp) -> Zone {
     offsets(&TimeZone::system(), now)
 }
 
-/// The offsets of a zone. A machine without a battery boots in 1970, so `now` may be decades before the present.
+/// The offsets of a zone. A machine without a battery boots in 1970, so `now` may be decades before
+/// the present.
 fn offsets(zone: &TimeZone, now: Timestamp) -> Zone {
     let from = now.min(EARLIEST_PRESENT);
-    let Ok(start) = jiff::Timestamp::from_millisecond(from.0) else { return Zone::default() };
+    let Ok(start) = jiff::Timestamp::from_millisecond(from.0) else {
+        return Zone::default();
+    };
     let first = (from, zone.to_offset(start).seconds());
     let later = zone.following(start).take(TRANSITIONS);
-    let later = later.map(|change| (Timestamp(change.timestamp().as_millisecond()), change.offset().seconds()));
-    Zone { offsets: std::iter::once(first).chain(later).collect() }
+    let later = later.map(|change| {
+        (
+            Timestamp(change.timestamp().as_millisecond()),
+            change.offset().seconds(),
+        )
+    });
+    Zone {
+        offsets: std::iter::once(first).chain(later).collect(),
+    }
 }
 
 /// `4 s`, `12 min`, `3 h`.
 #[must_use]
 pub fn span(ms: i64) -> String {
-    if ms < 1000 { "less than 1 s".into() } else { gjallarhorn_text::duration::rounded(ms.unsigned_abs() / 1000) }
+    if ms < 1000 {
+        "less than 1 s".into()
+    } else {
+        gjallarhorn_text::duration::rounded(ms.unsigned_abs() / 1000)
+    }
 }
 
 #[cfg(test)]
@@ -69,9 +95,18 @@ mod tests {
     fn summer_time_is_known_whatever_the_clock_said_at_the_start() {
         let berlin = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let at = |text: &str| Timestamp(text.parse::<jiff::Timestamp>().unwrap().as_millisecond());
-        for start in ["1970-01-01T00:00:10Z", "2027-01-01T00:00:00Z", "2099-01-01T00:00:00Z"] {
+        for start in [
+            "1970-01-01T00:00:10Z",
+            "2027-01-01T00:00:00Z",
+            "2099-01-01T00:00:00Z",
+        ] {
             let zone = offsets(&berlin, at(start));
-            let offset = |time| zone.offsets.iter().rfind(|(from, _)| *from <= at(time)).map(|(_, offset)| *offset);
+            let offset = |time| {
+                zone.offsets
+                    .iter()
+                    .rfind(|(from, _)| *from <= at(time))
+                    .map(|(_, offset)| *offset)
+            };
             assert_eq!(
                 ["2027-07-01T00:00:00Z", "2040-12-01T00:00:00Z"].map(offset),
                 [Some(7200), Some(3600)],

@@ -1,8 +1,9 @@
 //! One worker for each target, with one notification in flight at a time.
 //!
-//! A worker asks the engine what its target should be sent, waits until the target's rate limits allow it, has the attempt
-//! written to the journal, sends it, and has the outcome written. What differs between the kinds of targets is the
-//! [`Transport`]. The graph of a message follows it while nothing else is due.
+//! A worker asks the engine what its target should be sent, waits until the target's rate limits
+//! allow it, has the attempt written to the journal, sends it, and has the outcome written. What
+//! differs between the kinds of targets is the [`Transport`]. The graph of a message follows it
+//! while nothing else is due.
 
 mod graphs;
 
@@ -26,9 +27,11 @@ use crate::shared::Shared;
 use graphs::Waiting;
 pub use graphs::{Draw, Graph, Posted};
 
-/// How often to look for something more important while a notification waits for the target's rate limits.
+/// How often to look for something more important while a notification waits for the target's rate
+/// limits.
 const LOOK_AGAIN: Duration = Duration::from_secs(1);
-/// A graph is sent after this time without a request, so that it takes nothing from a burst of notifications.
+/// A graph is sent after this time without a request, so that it takes nothing from a burst of
+/// notifications.
 const QUIET: Duration = Duration::from_secs(2);
 /// How often to look whether a graph can be sent.
 const LOOK_FOR_GRAPH: Duration = Duration::from_millis(250);
@@ -40,21 +43,26 @@ pub trait Transport: std::marker::Send + 'static {
         Duration::ZERO
     }
 
-    /// Whether the target accepts only few more messages for now, so that notifications should be combined.
+    /// Whether the target accepts only few more messages for now, so that notifications should be
+    /// combined.
     fn combines(&self) -> bool {
         false
     }
 
     /// Sends a notification. The transport has a timeout of its own.
-    fn send(&mut self, notification: &Notification, draft: Draft)
-    -> impl Future<Output = Delivery> + std::marker::Send;
+    fn send(
+        &mut self,
+        notification: &Notification,
+        draft: Draft,
+    ) -> impl Future<Output = Delivery> + std::marker::Send;
 
     /// Whether graphs should be drawn for its messages.
     fn shows_graphs(&self) -> bool {
         false
     }
 
-    /// Sends a notification whose graph is being drawn, without waiting for it. If it leaves the graph, [`Transport::add_graph`] follows.
+    /// Sends a notification whose graph is being drawn, without waiting for it. If it leaves the
+    /// graph, [`Transport::add_graph`] follows.
     fn send_with_graph(
         &mut self,
         notification: &Notification,
@@ -64,12 +72,14 @@ pub trait Transport: std::marker::Send + 'static {
         self.send(notification, draft)
     }
 
-    /// Whether a graph for this message can be sent now, and the rate limits leave room for notifications after it.
+    /// Whether a graph for this message can be sent now, and the rate limits leave room for
+    /// notifications after it.
     fn has_room_for_graph(&self, _message: &Posted) -> bool {
         false
     }
 
-    /// Adds a PNG to a message. It is not tried again, and is cancelled when a notification becomes due.
+    /// Adds a PNG to a message. It is not tried again, and is cancelled when a notification becomes
+    /// due.
     fn add_graph(
         &mut self,
         _message: &Posted,
@@ -90,7 +100,10 @@ pub struct Delivery {
 
 impl From<Outcome> for Delivery {
     fn from(outcome: Outcome) -> Self {
-        Delivery { outcome, rows: Vec::new() }
+        Delivery {
+            outcome,
+            rows: Vec::new(),
+        }
     }
 }
 
@@ -119,7 +132,15 @@ impl Workers {
         rate_limits: Vec<StoredRateLimit>,
     ) -> Self {
         let (stop, _) = watch::channel(false);
-        Workers { shared, credentials, rate_limits, draw: None, events, stop, running: JoinSet::new() }
+        Workers {
+            shared,
+            credentials,
+            rate_limits,
+            draw: None,
+            events,
+            stop,
+            running: JoinSet::new(),
+        }
     }
 
     /// Gives graphs to the messages of the workers that are started from now on.
@@ -133,8 +154,15 @@ impl Workers {
         let target = TargetName(name.to_owned());
         let (shared, events) = (self.shared.clone(), self.events.clone());
         let draw = self.draw.clone().filter(|_| transport.shows_graphs());
-        let worker =
-            Worker { target, transport, shared, events, draw, graphs: Waiting::default(), sent_at: Instant::now() };
+        let worker = Worker {
+            target,
+            transport,
+            shared,
+            events,
+            draw,
+            graphs: Waiting::default(),
+            sent_at: Instant::now(),
+        };
         self.running.spawn(worker.run(self.stop.subscribe()));
     }
 
@@ -170,7 +198,8 @@ impl<T: Transport> Worker<T> {
                         self.send(&notification).await;
                         continue;
                     }
-                    // Something more important may arrive in the meantime, so nothing is chosen yet.
+                    // Something more important may arrive in the meantime, so nothing is chosen
+                    // yet.
                     delay => Pause::For(delay.min(LOOK_AGAIN)),
                 },
                 Next::WaitUntil(at) => Pause::ForOrChange(at.since(self.shared.clock.now())),
@@ -189,7 +218,9 @@ impl<T: Transport> Worker<T> {
             return pause.over(changed).await;
         }
         let is_quiet = self.sent_at.elapsed() >= QUIET;
-        let Some((message, png)) = self.graphs.take(|message| is_quiet && self.transport.has_room_for_graph(message))
+        let Some((message, png)) = self
+            .graphs
+            .take(|message| is_quiet && self.transport.has_room_for_graph(message))
         else {
             let _ = tokio::time::timeout(LOOK_FOR_GRAPH, pause.over(changed)).await;
             return;
@@ -209,19 +240,40 @@ impl<T: Transport> Worker<T> {
             let subject = self.shared.engine().graph_subject(notification)?;
             draw(&subject)
         });
-        let started = Event::Started { notification: Box::new(notification.clone()) };
+        let started = Event::Started {
+            notification: Box::new(notification.clone()),
+        };
         if self.events.submit(started, Vec::new()).await.is_err() {
             return;
         }
         let draft = self.shared.draft(notification);
         let line = draft.line().to_owned();
-        let Delivery { outcome, rows } = self.transport.send_with_graph(notification, draft, &mut graph).await;
+        let Delivery { outcome, rows } = self
+            .transport
+            .send_with_graph(notification, draft, &mut graph)
+            .await;
         self.sent_at = Instant::now();
-        if let (Outcome::Delivered { remote_id: Some(id), .. }, Some(graph)) = (&outcome, graph) {
-            self.graphs.add(Posted { id: id.clone(), line }, graph);
+        if let (
+            Outcome::Delivered {
+                remote_id: Some(id),
+                ..
+            },
+            Some(graph),
+        ) = (&outcome, graph)
+        {
+            self.graphs.add(
+                Posted {
+                    id: id.clone(),
+                    line,
+                },
+                graph,
+            );
         }
         self.log(notification, &outcome);
-        let answered = Event::Answered { attempt: notification.attempt.clone(), outcome };
+        let answered = Event::Answered {
+            attempt: notification.attempt.clone(),
+            outcome,
+        };
         let _ = self.events.submit(answered, rows).await;
     }
 
@@ -229,7 +281,10 @@ impl<T: Transport> Worker<T> {
         let (word, reason, _) = outcome_words(outcome);
         let kind = kind_words(notification);
         if let Outcome::Delivered { .. } = outcome {
-            self.shared.metrics.told(&self.target.0, self.shared.clock.now().since(notification.since));
+            self.shared.metrics.told(
+                &self.target.0,
+                self.shared.clock.now().since(notification.since),
+            );
             info!(target_name = %self.target, kind, "notification sent");
         } else {
             warn!(target_name = %self.target, kind, outcome = word, reason, "notification not sent");
@@ -263,7 +318,9 @@ impl Pause {
             Pause::For(delay) => tokio::time::sleep(delay).await,
             // At least 20 ms, so that a time in the past cannot cause a busy loop.
             Pause::ForOrChange(delay) => {
-                let _ = tokio::time::timeout(delay.max(Duration::from_millis(20)), changed.changed()).await;
+                let _ =
+                    tokio::time::timeout(delay.max(Duration::from_millis(20)), changed.changed())
+                        .await;
             }
             Pause::Change => drop(changed.changed().await),
         }

@@ -1,7 +1,10 @@
 //! The real program, serving: start, reload, crash, a damaged journal, a ping to the outside.
 
 #![expect(clippy::expect_used, reason = "a step that fails ends the test")]
-#![expect(clippy::disallowed_methods, reason = "tests wait for real programs, with a deadline")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "tests wait for real programs, with a deadline"
+)]
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -38,7 +41,10 @@ struct Router {
 
 impl Router {
     fn prepare(further: &str) -> Self {
-        let router = Router { folder: TempDir::new().expect("a folder"), running: None };
+        let router = Router {
+            folder: TempDir::new().expect("a folder"),
+            running: None,
+        };
         std::fs::create_dir(router.state()).expect("makes");
         router.configure(further);
         router
@@ -50,21 +56,32 @@ impl Router {
 
     fn configure(&self, further: &str) {
         let state = self.state();
-        let text = format!("listen: [\"127.0.0.1:0\"]\nstate_dir: {}\n{further}", state.display());
+        let text = format!(
+            "listen: [\"127.0.0.1:0\"]\nstate_dir: {}\n{further}",
+            state.display()
+        );
         std::fs::write(self.folder.path().join("router.yaml"), text).expect("writes");
     }
 
     /// Starts it and learns its port from its log, which is then drained.
     fn start(&mut self) {
         let mut child = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-router"))
-            .args(["--config", &self.folder.path().join("router.yaml").display().to_string()])
+            .args([
+                "--config",
+                &self.folder.path().join("router.yaml").display().to_string(),
+            ])
             .stderr(Stdio::piped())
             .spawn()
             .expect("starts");
         let mut lines = BufReader::new(child.stderr.take().expect("a log")).lines();
         let address = lines.by_ref().map_while(Result::ok).find_map(|line| {
-            line.contains("msg=listening")
-                .then(|| line.split("address=").nth(1)?.split(' ').next().map(str::to_owned))?
+            line.contains("msg=listening").then(|| {
+                line.split("address=")
+                    .nth(1)?
+                    .split(' ')
+                    .next()
+                    .map(str::to_owned)
+            })?
         });
         std::thread::spawn(move || lines.for_each(drop));
         self.running = Some((child, address.expect("it listens")));
@@ -80,7 +97,10 @@ impl Router {
     /// Ends it as systemd does.
     fn end(&mut self) {
         if let Some((mut child, _)) = self.running.take() {
-            let told = Command::new("sh").args(["-c", &format!("kill {}", child.id())]).status().expect("runs");
+            let told = Command::new("sh")
+                .args(["-c", &format!("kill {}", child.id())])
+                .status()
+                .expect("runs");
             assert!(told.success() && child.wait().expect("ends").success());
         }
     }
@@ -91,7 +111,13 @@ impl Router {
     }
 
     /// Sends further lines of headers. Returns the status, the head and the body.
-    fn ask_with(&self, method: &str, path: &str, headers: &str, body: &str) -> (u16, String, String) {
+    fn ask_with(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &str,
+        body: &str,
+    ) -> (u16, String, String) {
         let (_, address) = self.running.as_ref().expect("runs");
         let mut stream = TcpStream::connect(address).expect("connects");
         let length = body.len();
@@ -101,7 +127,11 @@ impl Router {
         stream.write_all((head + body).as_bytes()).expect("asks");
         let mut answer = String::new();
         stream.read_to_string(&mut answer).expect("hears");
-        let status = answer.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
+        let status = answer
+            .split(' ')
+            .nth(1)
+            .and_then(|status| status.parse().ok())
+            .expect("a status");
         let (head, body) = answer.split_once("\r\n\r\n").expect("a head");
         (status, head.to_owned(), body.to_owned())
     }
@@ -111,7 +141,10 @@ impl Router {
         let mut router = Router::prepare("");
         let token = router.folder.path().join("token");
         std::fs::write(&token, "planted-token").expect("writes");
-        router.configure(&format!("{AT_ONCE}endpoint: {{bearer_token_files: [{}]}}\n{further}", token.display()));
+        router.configure(&format!(
+            "{AT_ONCE}endpoint: {{bearer_token_files: [{}]}}\n{further}",
+            token.display()
+        ));
         router.start();
         router
     }
@@ -120,15 +153,27 @@ impl Router {
     fn command(&self, arguments: &[&str]) -> (Option<i32>, String) {
         let (_, address) = self.running.as_ref().expect("runs");
         let mut command = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-router"));
-        command.args(arguments).args(["--web.listen-address", address, "--config"]);
-        let output = command.arg(self.folder.path().join("router.yaml")).output().expect("runs");
-        (output.status.code(), String::from_utf8([output.stdout, output.stderr].concat()).expect("is text"))
+        command
+            .args(arguments)
+            .args(["--web.listen-address", address, "--config"]);
+        let output = command
+            .arg(self.folder.path().join("router.yaml"))
+            .output()
+            .expect("runs");
+        (
+            output.status.code(),
+            String::from_utf8([output.stdout, output.stderr].concat()).expect("is text"),
+        )
     }
 
     fn until(&self, path: &str, words: &str) {
         let ends = Instant::now() + LOAD_TIMEOUT;
         while !self.ask("GET", path, "").1.contains(words) {
-            assert!(Instant::now() < ends, "{words} never came: {}", self.ask("GET", path, "").1);
+            assert!(
+                Instant::now() < ends,
+                "{words} never came: {}",
+                self.ask("GET", path, "").1
+            );
             std::thread::sleep(PAUSE);
         }
     }
@@ -155,19 +200,32 @@ const AT_ONCE: &str = "timing: {settle: 0s, quiet_hours: off}\n";
 fn an_alert_is_told_and_explained_and_survives_a_crash() {
     let mut router = Router::prepare(AT_ONCE);
     router.start();
-    assert!(router.ask("GET", "/", "").1.contains("No webhook has arrived from Alertmanager yet"));
+    assert!(
+        router
+            .ask("GET", "/", "")
+            .1
+            .contains("No webhook has arrived from Alertmanager yet")
+    );
     let (status, body) = router.ask("POST", "/v1/alertmanager", &webhook("Tank"));
     assert_eq!(status, 200, "{body}");
     router.until("/preview", "odin: Tank is gone");
     router.kill();
     router.start();
-    assert_eq!(router.ask("POST", "/v1/alertmanager/other", &webhook("Mirror")).0, 200);
+    assert_eq!(
+        router
+            .ask("POST", "/v1/alertmanager/other", &webhook("Mirror"))
+            .0,
+        200
+    );
     router.until("/preview", "odin: Mirror is gone");
     // The first was killed before the ledger had heard of it: it follows from the log.
     router.until("/v1/ledger?since=0", "attempt preview/1:");
     router.until("/v1/ledger?since=0", r#""source":"other""#);
     let page = router.ask("GET", "/", "").1;
-    assert!(page.contains("2 things are wrong") && page.contains("🔴 odin: Tank is gone"), "{page}");
+    assert!(
+        page.contains("2 things are wrong") && page.contains("🔴 odin: Tank is gone"),
+        "{page}"
+    );
 }
 
 #[test]
@@ -176,14 +234,30 @@ fn a_reload_takes_over_routes_and_refuses_what_needs_a_restart() {
     router.start();
     router.configure("timing: {settle: 0s, quiet_hours: off, storm: 50}\n");
     let (status, words) = router.ask("POST", "/-/reload", "");
-    assert_eq!((status, words.contains("routes and timing are in force")), (200, true), "{words}");
+    assert_eq!(
+        (status, words.contains("routes and timing are in force")),
+        (200, true),
+        "{words}"
+    );
     router.configure("preview: false\n");
     let (status, words) = router.ask("POST", "/-/reload", "");
     assert_eq!(status, 500);
-    assert!(words.contains("`preview` has changed, and that needs a restart; nothing was changed"), "{words}");
+    assert!(
+        words.contains("`preview` has changed, and that needs a restart; nothing was changed"),
+        "{words}"
+    );
     router.configure("listn: []\n");
-    assert!(router.ask("POST", "/-/reload", "").1.contains("did you mean `listen`?"));
-    assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200, "it runs on");
+    assert!(
+        router
+            .ask("POST", "/-/reload", "")
+            .1
+            .contains("did you mean `listen`?")
+    );
+    assert_eq!(
+        router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+        200,
+        "it runs on"
+    );
 }
 
 #[test]
@@ -194,12 +268,28 @@ fn maintenance_begins_and_ends_with_the_token_of_the_configuration() {
                  Warning: The name odin was not checked: the router has no list of hosts from Prometheus.\n";
     assert_eq!(maintenance("odin", "30m"), (Some(0), begun.to_owned()));
     router.until("/v1/ledger?since=0", "odin is under maintenance until ");
-    assert_eq!(maintenance("odin", "0s"), (Some(0), "The maintenance of odin has ended.\n".to_owned()));
-    for (host, time) in [("odin", "soon"), ("odin", "8d"), ("", "30m"), ("o%20din", "30m")] {
+    assert_eq!(
+        maintenance("odin", "0s"),
+        (Some(0), "The maintenance of odin has ended.\n".to_owned())
+    );
+    for (host, time) in [
+        ("odin", "soon"),
+        ("odin", "8d"),
+        ("", "30m"),
+        ("o%20din", "30m"),
+    ] {
         let (code, text) = maintenance(host, time);
-        assert!(code == Some(1) && text.contains("such as ?host=odin&time=30m"), "{host} {time}: {text}");
+        assert!(
+            code == Some(1) && text.contains("such as ?host=odin&time=30m"),
+            "{host} {time}: {text}"
+        );
     }
-    assert_eq!(router.ask("POST", "/v1/maintenance?host=odin&time=30m", "").0, 401);
+    assert_eq!(
+        router
+            .ask("POST", "/v1/maintenance?host=odin&time=30m", "")
+            .0,
+        401
+    );
 }
 
 #[test]
@@ -207,33 +297,56 @@ fn a_damaged_journal_is_set_aside_and_told() {
     let mut router = Router::prepare(AT_ONCE);
     std::fs::write(router.state().join("journal.db"), vec![0x5a; 8192]).expect("writes");
     router.start();
-    router.until("/preview", "its journal was damaged, and a new one was created");
+    router.until(
+        "/preview",
+        "its journal was damaged, and a new one was created",
+    );
     assert!(router.state().join("journal.db.corrupt").exists());
-    assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+    assert_eq!(
+        router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+        200
+    );
 }
 
 #[test]
 fn a_clean_end_leaves_one_file_with_the_whole_ledger() {
     let mut router = Router::prepare(AT_ONCE);
     router.start();
-    assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+    assert_eq!(
+        router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+        200
+    );
     router.until("/preview", "odin: Tank is gone");
     router.end();
     assert!(!router.state().join("journal.db-wal").exists());
     let mut explain = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-router"));
-    let output = explain.args(["explain", "Tank", "--config"]).arg(router.folder.path().join("router.yaml")).output();
+    let output = explain
+        .args(["explain", "Tank", "--config"])
+        .arg(router.folder.path().join("router.yaml"))
+        .output();
     let words = String::from_utf8(output.expect("runs").stdout).expect("is text");
-    assert!(words.contains("received Tank") && words.contains("attempt 1: delivered"), "{words}");
+    assert!(
+        words.contains("received Tank") && words.contains("attempt 1: delivered"),
+        "{words}"
+    );
 }
 
 type Harm = fn(&Path);
 
 /// Ways in which a journal is lost behind the router's back.
 const LOSSES: [(&str, Harm); 4] = [
-    ("deleted", |state| std::fs::remove_file(state.join("journal.db")).expect("deletes")),
-    ("emptied", |state| std::fs::write(state.join("journal.db"), b"").expect("empties")),
-    ("log deleted", |state| std::fs::remove_file(state.join("journal.db-wal")).expect("deletes")),
-    ("log emptied", |state| std::fs::write(state.join("journal.db-wal"), b"").expect("empties")),
+    ("deleted", |state| {
+        std::fs::remove_file(state.join("journal.db")).expect("deletes")
+    }),
+    ("emptied", |state| {
+        std::fs::write(state.join("journal.db"), b"").expect("empties")
+    }),
+    ("log deleted", |state| {
+        std::fs::remove_file(state.join("journal.db-wal")).expect("deletes")
+    }),
+    ("log emptied", |state| {
+        std::fs::write(state.join("journal.db-wal"), b"").expect("empties")
+    }),
 ];
 
 #[test]
@@ -241,18 +354,32 @@ fn a_journal_lost_under_a_running_router_is_told_and_written_anew() {
     for (loss, lose) in LOSSES {
         let mut router = Router::prepare(AT_ONCE);
         router.start();
-        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+        assert_eq!(
+            router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+            200
+        );
         router.until("/preview", "odin: Tank is gone");
-        // A loss is noticed between two commits. The answer to a webhook follows the commit of the delivery.
+        // A loss is noticed between two commits. The answer to a webhook follows the commit of the
+        // delivery.
         router.until("/metrics", r#"outcome="delivered"} 1"#);
-        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+        assert_eq!(
+            router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+            200
+        );
         lose(&router.state());
-        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Mirror")).0, 200, "{loss}");
+        assert_eq!(
+            router.ask("POST", "/v1/alertmanager", &webhook("Mirror")).0,
+            200,
+            "{loss}"
+        );
         router.until("/preview", "its journal was deleted");
         router.kill();
         router.start();
         let page = router.ask("GET", "/", "").1;
-        assert!(page.contains("odin: Tank is gone") && page.contains("odin: Mirror is gone"), "{loss}: {page}");
+        assert!(
+            page.contains("odin: Tank is gone") && page.contains("odin: Mirror is gone"),
+            "{loss}: {page}"
+        );
     }
 }
 
@@ -261,16 +388,27 @@ fn a_journal_lost_after_a_kill_is_told() {
     for (loss, lose) in LOSSES {
         let mut router = Router::prepare(AT_ONCE);
         router.start();
-        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+        assert_eq!(
+            router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+            200
+        );
         router.until("/preview", "odin: Tank is gone");
         router.kill();
         lose(&router.state());
         router.start();
         router.until(
             "/preview",
-            if loss.starts_with("log") { "the end of its journal is gone" } else { "its journal is gone" },
+            if loss.starts_with("log") {
+                "the end of its journal is gone"
+            } else {
+                "its journal is gone"
+            },
         );
-        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Mirror")).0, 200, "{loss}");
+        assert_eq!(
+            router.ask("POST", "/v1/alertmanager", &webhook("Mirror")).0,
+            200,
+            "{loss}"
+        );
     }
 }
 
@@ -280,16 +418,32 @@ fn a_small_webhook_writes_little() {
     const WEBHOOKS: u64 = 20;
     let mut router = Router::prepare(AT_ONCE);
     router.start();
-    let log = || std::fs::metadata(router.state().join("journal.db-wal")).expect("a log").len();
+    let log = || {
+        std::fs::metadata(router.state().join("journal.db-wal"))
+            .expect("a log")
+            .len()
+    };
     let before = log();
     for number in 0..WEBHOOKS {
-        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook(&format!("Tank{number}"))).0, 200);
+        assert_eq!(
+            router
+                .ask(
+                    "POST",
+                    "/v1/alertmanager",
+                    &webhook(&format!("Tank{number}"))
+                )
+                .0,
+            200
+        );
         router.until("/preview", &format!("odin: Tank{number} is gone"));
     }
     // The ledger follows some seconds later; its newest row is that of the last message.
     router.until("/v1/ledger?since=0", &format!("preview/{WEBHOOKS}:"));
     let each = (log() - before) / WEBHOOKS;
-    assert!(each > 0 && each <= 10 << 10, "{each} bytes for each webhook");
+    assert!(
+        each > 0 && each <= 10 << 10,
+        "{each} bytes for each webhook"
+    );
 }
 
 #[test]
@@ -305,10 +459,20 @@ fn the_outside_is_pinged_while_all_is_well() {
     let mut head = [0; 1024];
     let read = stream.read(&mut head).expect("reads");
     assert!(head[..read].starts_with(b"GET /ping/planted-heartbeat-key HTTP/1.1\r\n"));
-    stream.write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n").expect("answers");
-    router.until("/metrics", "gjallarhorn_router_heartbeats_total{result=\"ok\"} 1");
+    stream
+        .write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
+        .expect("answers");
+    router.until(
+        "/metrics",
+        "gjallarhorn_router_heartbeats_total{result=\"ok\"} 1",
+    );
     router.until("/metrics", "gjallarhorn_build_info{");
-    assert!(!router.ask("GET", "/metrics", "").1.contains("planted-heartbeat-key"));
+    assert!(
+        !router
+            .ask("GET", "/metrics", "")
+            .1
+            .contains("planted-heartbeat-key")
+    );
 }
 
 /// An ntfy server with one protected topic. The test gets every accepted message.
@@ -320,20 +484,36 @@ fn ntfy_server() -> (String, mpsc::Receiver<serde_json::Value>) {
         for stream in listener.incoming().map_while(Result::ok) {
             let mut reader = BufReader::new(stream);
             let (mut length, mut is_authorized) = (0, false);
-            for line in reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty()) {
+            for line in reader
+                .by_ref()
+                .lines()
+                .map_while(Result::ok)
+                .take_while(|line| !line.is_empty())
+            {
                 let line = line.to_ascii_lowercase();
                 is_authorized |= line == "authorization: bearer tk_right";
-                length = line.strip_prefix("content-length: ").map_or(length, |text| text.parse().expect("a number"));
+                length = line
+                    .strip_prefix("content-length: ")
+                    .map_or(length, |text| text.parse().expect("a number"));
             }
             let mut body = vec![0; length];
             reader.read_exact(&mut body).expect("reads the body");
             let (status, answer) = if is_authorized {
                 let _ = sender.send(serde_json::from_slice(&body).expect("JSON"));
-                ("200 OK", r#"{"id":"hwQ2YpKdmg","event":"message","topic":"phone"}"#)
+                (
+                    "200 OK",
+                    r#"{"id":"hwQ2YpKdmg","event":"message","topic":"phone"}"#,
+                )
             } else {
-                ("401 Unauthorized", r#"{"code":40101,"http":401,"error":"unauthorized"}"#)
+                (
+                    "401 Unauthorized",
+                    r#"{"code":40101,"http":401,"error":"unauthorized"}"#,
+                )
             };
-            let head = format!("HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {}", answer.len());
+            let head = format!(
+                "HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {}",
+                answer.len()
+            );
             let _ = write!(reader.get_mut(), "{head}\r\n\r\n{answer}");
         }
     });
@@ -347,10 +527,17 @@ fn an_alert_is_published_on_an_ntfy_topic() {
     let file = |name: &str| router.folder.path().join(name).display().to_string();
     std::fs::write(file("topic"), format!("{url}/phone\n")).expect("writes");
     std::fs::write(file("token"), "tk_wrong").expect("writes");
-    let target = format!("{{topic_url_file: {}, token_file: {}, allow_http: true}}", file("topic"), file("token"));
+    let target = format!(
+        "{{topic_url_file: {}, token_file: {}, allow_http: true}}",
+        file("topic"),
+        file("token")
+    );
     router.configure(&format!("{AT_ONCE}ntfy:\n  tablet: {target}\n"));
     router.start();
-    assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+    assert_eq!(
+        router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+        200
+    );
     router.until("/", "may not write to this topic");
     std::fs::write(router.folder.path().join("token"), "tk_right").expect("writes");
     router.end();
@@ -358,7 +545,11 @@ fn an_alert_is_published_on_an_ntfy_topic() {
     let message = messages.recv_timeout(LOAD_TIMEOUT).expect("a message");
     assert_eq!(
         (&message["topic"], &message["title"], &message["priority"]),
-        (&"phone".into(), &"🔴 odin: Tank is gone, look at it".into(), &5.into()),
+        (
+            &"phone".into(),
+            &"🔴 odin: Tank is gone, look at it".into(),
+            &5.into()
+        ),
         "{message}"
     );
 }
@@ -368,12 +559,23 @@ fn runbooks_are_served_and_messages_lead_there() {
     let mut router = Router::prepare("");
     router.configure(&format!("{AT_ONCE}external_url: http://pi.lan:19193/\n"));
     router.start();
-    assert!(router.ask("GET", "/runbooks", "").1.contains("<a href=\"/runbooks/ZfsPoolDegraded\">"));
+    assert!(
+        router
+            .ask("GET", "/runbooks", "")
+            .1
+            .contains("<a href=\"/runbooks/ZfsPoolDegraded\">")
+    );
     let (status, page) = router.ask("GET", "/runbooks/HaNotEnabled", "");
-    assert!(status == 200 && page.contains("<td>") && page.contains("href=\"/runbooks/QuorumLost\""), "{page}");
+    assert!(
+        status == 200 && page.contains("<td>") && page.contains("href=\"/runbooks/QuorumLost\""),
+        "{page}"
+    );
     assert_eq!(router.ask("GET", "/runbooks/../router.yaml", "").0, 404);
     let url = "/runbooks/ZfsPoolDegraded";
-    let alert = webhook("Tank").replace("\"summary\"", &format!("\"runbook_url\": \"{url}\", \"summary\""));
+    let alert = webhook("Tank").replace(
+        "\"summary\"",
+        &format!("\"runbook_url\": \"{url}\", \"summary\""),
+    );
     assert_eq!(router.ask("POST", "/v1/alertmanager", &alert).0, 200);
     router.until("/preview", "http://pi.lan:19193/act/example#runbook");
 }

@@ -1,4 +1,5 @@
-//! Names such as `pi-2.local`. Other programs resolve them with libnss-mdns, which a static program cannot load.
+//! Names such as `pi-2.local`. Other programs resolve them with libnss-mdns, which a static program
+//! cannot load.
 //!
 //! This asks the socket of avahi-daemon as that library does: one line each way.
 
@@ -22,18 +23,31 @@ pub(crate) fn address(host: &str) -> Option<Ipv4Addr> {
 
 /// One label before `.local`. Longer names, such as those of Kubernetes, belong to a DNS server.
 fn is_multicast_name(host: &str) -> bool {
-    let Some((name, domain)) = host.trim_end_matches('.').split_once('.') else { return false };
+    let Some((name, domain)) = host.trim_end_matches('.').split_once('.') else {
+        return false;
+    };
     let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-    domain.eq_ignore_ascii_case("local") && (1..64).contains(&name.len()) && name.bytes().all(is_letter)
+    domain.eq_ignore_ascii_case("local")
+        && (1..64).contains(&name.len())
+        && name.bytes().all(is_letter)
 }
 
 fn ask(mut daemon: UnixStream, host: &str) -> Option<Ipv4Addr> {
     daemon.set_read_timeout(Some(DEADLINE)).ok()?;
-    daemon.write_all(format!("RESOLVE-HOSTNAME-IPV4 {host}\n").as_bytes()).ok()?;
+    daemon
+        .write_all(format!("RESOLVE-HOSTNAME-IPV4 {host}\n").as_bytes())
+        .ok()?;
     let mut line = String::new();
-    BufReader::new(daemon.take(LIMIT_BYTES)).read_line(&mut line).ok()?;
+    BufReader::new(daemon.take(LIMIT_BYTES))
+        .read_line(&mut line)
+        .ok()?;
     // `+ INTERFACE PROTOCOL NAME ADDRESS`
-    line.strip_prefix('+')?.strip_suffix('\n')?.split_whitespace().nth(3)?.parse().ok()
+    line.strip_prefix('+')?
+        .strip_suffix('\n')?
+        .split_whitespace()
+        .nth(3)?
+        .parse()
+        .ok()
 }
 
 #[cfg(test)]
@@ -42,7 +56,12 @@ mod tests {
 
     #[test]
     fn only_a_whole_positive_answer_is_an_address() {
-        let answers = ["+ 2 0 pi-2.local 10.0.0.25\n", "+ 2 0 pi-2.local 10.0.0.2", "-15 Timeout reached\n", ""];
+        let answers = [
+            "+ 2 0 pi-2.local 10.0.0.25\n",
+            "+ 2 0 pi-2.local 10.0.0.2",
+            "-15 Timeout reached\n",
+            "",
+        ];
         let found = answers.map(|answer| {
             let (ours, mut daemon) = UnixStream::pair().unwrap();
             daemon.write_all(answer.as_bytes()).unwrap();
@@ -54,9 +73,21 @@ mod tests {
 
     #[test]
     fn other_names_are_not_asked_for() {
-        assert!(["pi-2.local", "Odin.LOCAL."].into_iter().all(is_multicast_name));
         assert!(
-            !["odin", "odin.lan", "a.svc.cluster.local", ".local", "a\nb.local"].into_iter().any(is_multicast_name)
+            ["pi-2.local", "Odin.LOCAL."]
+                .into_iter()
+                .all(is_multicast_name)
+        );
+        assert!(
+            ![
+                "odin",
+                "odin.lan",
+                "a.svc.cluster.local",
+                ".local",
+                "a\nb.local"
+            ]
+            .into_iter()
+            .any(is_multicast_name)
         );
     }
 }

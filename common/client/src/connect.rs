@@ -22,12 +22,15 @@ use crate::proxy::{Proxy, are_local};
 use crate::settings::Settings;
 use crate::tls::Tls;
 
-/// A future whose code is in this crate. The body of a plain `async fn` is compiled again in each crate that awaits it.
-pub(crate) type Boxed<'a, T> = std::pin::Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>>;
+/// A future whose code is in this crate. The body of a plain `async fn` is compiled again in each
+/// crate that awaits it.
+pub(crate) type Boxed<'a, T> =
+    std::pin::Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>>;
 
 /// The largest size of the headers of a response.
 const HEAD_BYTES: usize = 64 * 1024;
-/// How long the DNS may take to say that a name is local. Behind a proxy it may never answer for other names.
+/// How long the DNS may take to say that a name is local. Behind a proxy it may never answer for
+/// other names.
 const LOCAL_LOOKUP: Duration = Duration::from_secs(1);
 
 /// A request as it is sent.
@@ -47,16 +50,29 @@ impl Connection {
         let mut wire = wire.clone();
         if let Some(proxy) = &self.proxy {
             let url = format!("{}{}", peer.origin(), wire.uri());
-            *wire.uri_mut() = url.parse().map_err(|_| Error::unusable("the URL is invalid"))?;
-            wire.headers_mut().extend(proxy.authorization.clone().map(|value| (PROXY_AUTHORIZATION, value)));
+            *wire.uri_mut() = url
+                .parse()
+                .map_err(|_| Error::unusable("the URL is invalid"))?;
+            wire.headers_mut().extend(
+                proxy
+                    .authorization
+                    .clone()
+                    .map(|value| (PROXY_AUTHORIZATION, value)),
+            );
         }
         Ok(wire)
     }
 }
 
 /// Waits for one step, at most until the deadline of the request.
-pub(crate) async fn within<T>(deadline: Instant, stage: Stage, step: impl Future<Output = T>) -> Result<T, Error> {
-    timeout_at(deadline, step).await.map_err(|_| Error::new(ErrorKind::Timeout, stage, waited_for(stage)))
+pub(crate) async fn within<T>(
+    deadline: Instant,
+    stage: Stage,
+    step: impl Future<Output = T>,
+) -> Result<T, Error> {
+    timeout_at(deadline, step)
+        .await
+        .map_err(|_| Error::new(ErrorKind::Timeout, stage, waited_for(stage)))
 }
 
 fn waited_for(stage: Stage) -> &'static str {
@@ -83,40 +99,74 @@ pub(crate) async fn connect(
         return handshakes(open(&addresses, deadline).await?, peer, tls, deadline).await;
     };
     let named = |error: Error| error.of_proxy(&proxy.peer.authority());
-    let stream = async { open(&within(deadline, Stage::Resolve, resolve(&proxy.peer)).await??, deadline).await };
+    let stream = async {
+        open(
+            &within(deadline, Stage::Resolve, resolve(&proxy.peer)).await??,
+            deadline,
+        )
+        .await
+    };
     let stream = stream.await.map_err(named)?;
     if !peer.tls {
-        return Ok(Connection { sender: http_handshake(stream).await?, proxy: Some(proxy) });
+        return Ok(Connection {
+            sender: http_handshake(stream).await?,
+            proxy: Some(proxy),
+        });
     }
-    let tunnel = within(deadline, Stage::Connect, tunnel(stream, peer, &proxy)).await.flatten().map_err(named)?;
+    let tunnel = within(deadline, Stage::Connect, tunnel(stream, peer, &proxy))
+        .await
+        .flatten()
+        .map_err(named)?;
     handshakes(tunnel, peer, tls, deadline).await
 }
 
 /// The proxy, if the peer is on the internet and may be reached there.
 async fn proxy(peer: &Peer, settings: &Settings) -> Option<Proxy> {
-    let proxy = settings.proxies.of(peer).filter(|_| peer.tls || settings.plain_anywhere)?;
-    let is_local = matches!(timeout(LOCAL_LOOKUP, resolve(peer)).await, Ok(Ok(found)) if are_local(&found));
+    let proxy = settings
+        .proxies
+        .of(peer)
+        .filter(|_| peer.tls || settings.plain_anywhere)?;
+    let is_local =
+        matches!(timeout(LOCAL_LOOKUP, resolve(peer)).await, Ok(Ok(found)) if are_local(&found));
     (!is_local).then_some(proxy)
 }
 
 /// Asks a proxy for a tunnel to the peer (RFC 9110, 9.3.6).
 async fn tunnel(stream: TcpStream, peer: &Peer, proxy: &Proxy) -> Result<TokioIo<Upgraded>, Error> {
     let failed = |detail: String| Error::new(ErrorKind::Connect, Stage::Connect, detail);
-    let request = hyper::Request::connect(peer.authority()).header(HOST, peer.authority()).body(Full::default());
+    let request = hyper::Request::connect(peer.authority())
+        .header(HOST, peer.authority())
+        .body(Full::default());
     let mut request = request.map_err(|_| Error::unusable("this is not a valid host name"))?;
-    request.headers_mut().extend(proxy.authorization.clone().map(|value| (PROXY_AUTHORIZATION, value)));
+    request.headers_mut().extend(
+        proxy
+            .authorization
+            .clone()
+            .map(|value| (PROXY_AUTHORIZATION, value)),
+    );
     let mut sender = http_handshake(stream).await?;
-    let response = sender.send_request(request).await.map_err(|error| failed(innermost(&error)))?;
+    let response = sender
+        .send_request(request)
+        .await
+        .map_err(|error| failed(innermost(&error)))?;
     if !response.status().is_success() {
-        return Err(failed(format!("it refuses the connection with status {}", response.status().as_u16())));
+        return Err(failed(format!(
+            "it refuses the connection with status {}",
+            response.status().as_u16()
+        )));
     }
-    hyper::upgrade::on(response).await.map(TokioIo::new).map_err(|error| failed(innermost(&error)))
+    hyper::upgrade::on(response)
+        .await
+        .map(TokioIo::new)
+        .map_err(|error| failed(innermost(&error)))
 }
 
 /// The addresses of a peer.
 async fn resolve(peer: &Peer) -> Result<Vec<SocketAddr>, Error> {
     let failed = |detail: String| Error::new(ErrorKind::Dns, Stage::Resolve, detail);
-    let found = lookup(&peer.host, peer.port).await.map_err(|error| failed(error.to_string()))?;
+    let found = lookup(&peer.host, peer.port)
+        .await
+        .map_err(|error| failed(error.to_string()))?;
     if found.is_empty() {
         return Err(failed("the name has no address".into()));
     }
@@ -127,12 +177,17 @@ async fn resolve(peer: &Peer) -> Result<Vec<SocketAddr>, Error> {
 pub(crate) fn allow_plain(addresses: &[SocketAddr], settings: &Settings) -> Result<(), Error> {
     let (is_allowed, place) = match settings.plain_local {
         true => (are_local(addresses), "in the local network"),
-        false => (addresses.iter().all(|address| address.ip().is_loopback()), "to this machine"),
+        false => (
+            addresses.iter().all(|address| address.ip().is_loopback()),
+            "to this machine",
+        ),
     };
     if is_allowed || settings.plain_anywhere {
         return Ok(());
     }
-    Err(Error::unusable(format!("http:// is only allowed {place}, because it would send secrets without encryption")))
+    Err(Error::unusable(format!(
+        "http:// is only allowed {place}, because it would send secrets without encryption"
+    )))
 }
 
 async fn open(addresses: &[SocketAddr], deadline: Instant) -> Result<TcpStream, Error> {
@@ -141,8 +196,8 @@ async fn open(addresses: &[SocketAddr], deadline: Instant) -> Result<TcpStream, 
     Ok(stream)
 }
 
-/// Tries the addresses one after the other. Each gets an equal share of the remaining time, so that there is time for the next
-/// one.
+/// Tries the addresses one after the other. Each gets an equal share of the remaining time, so that
+/// there is time for the next one.
 async fn connect_any(addresses: &[SocketAddr], deadline: Instant) -> Result<TcpStream, Error> {
     let mut last = io::Error::from(io::ErrorKind::TimedOut);
     for (index, address) in addresses.iter().enumerate() {
@@ -154,7 +209,11 @@ async fn connect_any(addresses: &[SocketAddr], deadline: Instant) -> Result<TcpS
             Err(_) => last = io::ErrorKind::TimedOut.into(),
         }
     }
-    let kind = if last.kind() == io::ErrorKind::TimedOut { ErrorKind::Timeout } else { ErrorKind::Connect };
+    let kind = if last.kind() == io::ErrorKind::TimedOut {
+        ErrorKind::Timeout
+    } else {
+        ErrorKind::Connect
+    };
     Err(Error::new(kind, Stage::Connect, last.to_string()))
 }
 
@@ -166,18 +225,34 @@ async fn handshakes(
     deadline: Instant,
 ) -> Result<Connection, Error> {
     let sender = match peer.tls {
-        true => http_handshake(within(deadline, Stage::Handshake, tls.handshake(&peer.host, stream)).await??).await?,
+        true => {
+            http_handshake(
+                within(
+                    deadline,
+                    Stage::Handshake,
+                    tls.handshake(&peer.host, stream),
+                )
+                .await??,
+            )
+            .await?
+        }
         false => http_handshake(stream).await?,
     };
-    Ok(Connection { sender, proxy: None })
+    Ok(Connection {
+        sender,
+        proxy: None,
+    })
 }
 
 async fn http_handshake(
     stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
 ) -> Result<SendRequest<Full<Bytes>>, Error> {
-    let handshake = http1::Builder::new().max_buf_size(HEAD_BYTES).handshake(TokioIo::new(stream)).await;
-    let (sender, connection) =
-        handshake.map_err(|error| Error::new(ErrorKind::Reset, Stage::Handshake, innermost(&error)))?;
+    let handshake = http1::Builder::new()
+        .max_buf_size(HEAD_BYTES)
+        .handshake(TokioIo::new(stream))
+        .await;
+    let (sender, connection) = handshake
+        .map_err(|error| Error::new(ErrorKind::Reset, Stage::Handshake, innermost(&error)))?;
     tokio::spawn(async move {
         // The request that waits for a response gets the error.
         let _ = connection.with_upgrades().await;

@@ -66,7 +66,8 @@ pub enum Delivery {
     Ambiguous,
 }
 
-/// A failed request. Contains the host of the peer and nothing else of the request, because the rest may be secret.
+/// A failed request. Contains the host of the peer and nothing else of the request, because the
+/// rest may be secret.
 #[derive(Debug)]
 pub struct Error {
     /// What went wrong.
@@ -83,7 +84,14 @@ pub struct Error {
 
 impl Error {
     pub(crate) fn new(kind: ErrorKind, stage: Stage, detail: impl Into<String>) -> Error {
-        Error { kind, stage, host: String::new(), status: None, detail: detail.into(), has_expired: false }
+        Error {
+            kind,
+            stage,
+            host: String::new(),
+            status: None,
+            detail: detail.into(),
+            has_expired: false,
+        }
     }
 
     pub(crate) fn unusable(detail: impl Into<String>) -> Error {
@@ -92,8 +100,14 @@ impl Error {
 
     /// A TLS handshake that rustls has ended.
     pub(crate) fn tls(error: &rustls::Error, detail: String) -> Error {
-        let has_expired = matches!(error, rustls::Error::InvalidCertificate(Expired | ExpiredContext { .. }));
-        Error { has_expired, ..Error::new(ErrorKind::Tls, Stage::Handshake, detail) }
+        let has_expired = matches!(
+            error,
+            rustls::Error::InvalidCertificate(Expired | ExpiredContext { .. })
+        );
+        Error {
+            has_expired,
+            ..Error::new(ErrorKind::Tls, Stage::Handshake, detail)
+        }
     }
 
     pub(crate) fn at(self, host: String) -> Error {
@@ -102,7 +116,10 @@ impl Error {
 
     /// The same error, of the proxy at `proxy`.
     pub(crate) fn of_proxy(self, proxy: &str) -> Error {
-        Error { detail: format!("the proxy {proxy}: {}", self.detail), ..self }
+        Error {
+            detail: format!("the proxy {proxy}: {}", self.detail),
+            ..self
+        }
     }
 
     pub(crate) fn after(self, status: Option<u16>) -> Error {
@@ -112,7 +129,11 @@ impl Error {
     /// Whether the peer may have processed the request.
     #[must_use]
     pub fn delivery(&self) -> Delivery {
-        if self.stage == Stage::Exchange { Delivery::Ambiguous } else { Delivery::NotSent }
+        if self.stage == Stage::Exchange {
+            Delivery::Ambiguous
+        } else {
+            Delivery::NotSent
+        }
     }
 
     /// Whether the handshake failed because the peer's certificate has expired.

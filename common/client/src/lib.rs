@@ -1,10 +1,13 @@
-//! An HTTP client with one deadline for the whole request, a limit for the response, and errors that contain no secrets.
+//! An HTTP client with one deadline for the whole request, a limit for the response, and errors
+//! that contain no secrets.
 //!
-//! A [`Client`] keeps one idle connection per host and uses TLS through rustls, with the root certificates of Mozilla, of the
-//! system and of the user. It follows no redirects, uses a proxy only if it is given [`Proxies`], and only repeats a request that
-//! was not sent. Every [`Error`] says whether the request may have been processed ([`Error::delivery`]).
+//! A [`Client`] keeps one idle connection per host and uses TLS through rustls, with the root
+//! certificates of Mozilla, of the system and of the user. It follows no redirects, uses a proxy
+//! only if it is given [`Proxies`], and only repeats a request that was not sent. Every [`Error`]
+//! says whether the request may have been processed ([`Error::delivery`]).
 //!
-//! The URL of a webhook is a secret. No path, query, header or body is shown by `Debug` or `Display`.
+//! The URL of a webhook is a secret. No path, query, header or body is shown by `Debug` or
+//! `Display`.
 //!
 //! ```no_run
 //! # async fn example() -> Result<(), gjallarhorn_client::Error> {

@@ -10,8 +10,9 @@ use crate::blocking::LOOKUPS;
 
 /// Asks the system's resolver, and blocks.
 ///
-/// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6. dnsmasq does that for a local
-/// name if it has no upstream server. So after a failure the resolver is asked for IPv4 alone, and then Avahi.
+/// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6.
+/// dnsmasq does that for a local name if it has no upstream server. So after a failure the resolver
+/// is asked for IPv4 alone, and then Avahi.
 ///
 /// # Errors
 /// That of the first lookup.
@@ -39,7 +40,9 @@ fn ipv4(host: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
         socktype: SockType::Stream.into(),
         ..AddrInfoHints::default()
     };
-    getaddrinfo(Some(host), None, Some(hints))?.map(|found| Ok(SocketAddr::new(found?.sockaddr.ip(), port))).collect()
+    getaddrinfo(Some(host), None, Some(hints))?
+        .map(|found| Ok(SocketAddr::new(found?.sockaddr.ip(), port)))
+        .collect()
 }
 
 #[cfg(test)]
@@ -49,6 +52,12 @@ mod tests {
     #[test]
     fn the_second_lookup_gives_only_ipv4_with_the_port() {
         let found = ipv4("localhost", 587).unwrap();
-        assert!(!found.is_empty() && found.iter().all(|address| address.to_string() == "127.0.0.1:587"), "{found:?}");
+        assert!(
+            !found.is_empty()
+                && found
+                    .iter()
+                    .all(|address| address.to_string() == "127.0.0.1:587"),
+            "{found:?}"
+        );
     }
 }

@@ -24,10 +24,18 @@ impl Request {
     /// # Errors
     /// `unusable`: the URL is not absolute, is neither `https` nor `http`, or contains a user name.
     pub fn new(method: Method, address: &str) -> Result<Request, Error> {
-        // The messages of the parser are not used, here and below, because they may contain a secret.
-        let uri: Uri = address.parse().map_err(|_| Error::unusable("the URL is invalid"))?;
+        // The messages of the parser are not used, here and below, because they may contain a
+        // secret.
+        let uri: Uri = address
+            .parse()
+            .map_err(|_| Error::unusable("the URL is invalid"))?;
         Peer::of(&uri)?;
-        Ok(Request { method, uri, headers: HeaderMap::new(), body: Bytes::new() })
+        Ok(Request {
+            method,
+            uri,
+            headers: HeaderMap::new(),
+            body: Bytes::new(),
+        })
     }
 
     /// Adds a header.
@@ -35,9 +43,12 @@ impl Request {
     /// # Errors
     /// `unusable`: the name or value is invalid.
     pub fn header(mut self, name: &str, value: &str) -> Result<Request, Error> {
-        let name = name.parse::<HeaderName>().map_err(|_| Error::unusable("this is not a valid header name"))?;
-        let mut value =
-            value.parse::<HeaderValue>().map_err(|_| Error::unusable("this is not a valid header value"))?;
+        let name = name
+            .parse::<HeaderName>()
+            .map_err(|_| Error::unusable("this is not a valid header name"))?;
+        let mut value = value
+            .parse::<HeaderValue>()
+            .map_err(|_| Error::unusable("this is not a valid header value"))?;
         value.set_sensitive(true);
         self.headers.append(name, value);
         Ok(self)
@@ -51,16 +62,22 @@ impl Request {
     }
 
     /// The request as it is sent: path and query in the request line, the host in its header.
-    pub(crate) fn into_wire(self, peer: &Peer, user_agent: &HeaderValue) -> Result<hyper::Request<Full<Bytes>>, Error> {
+    pub(crate) fn into_wire(
+        self,
+        peer: &Peer,
+        user_agent: &HeaderValue,
+    ) -> Result<hyper::Request<Full<Bytes>>, Error> {
         let mut wire = hyper::Request::new(Full::new(self.body));
         *wire.method_mut() = self.method;
         let path = self.uri.path_and_query().cloned();
         *wire.uri_mut() = path.map_or_else(|| Uri::from_static("/"), Uri::from);
         *wire.headers_mut() = self.headers;
-        let host =
-            HeaderValue::try_from(peer.to_string()).map_err(|_| Error::unusable("this is not a valid host name"))?;
+        let host = HeaderValue::try_from(peer.to_string())
+            .map_err(|_| Error::unusable("this is not a valid host name"))?;
         wire.headers_mut().insert(header::HOST, host);
-        wire.headers_mut().entry(header::USER_AGENT).or_insert_with(|| user_agent.clone());
+        wire.headers_mut()
+            .entry(header::USER_AGENT)
+            .or_insert_with(|| user_agent.clone());
         Ok(wire)
     }
 }
@@ -68,7 +85,10 @@ impl Request {
 impl fmt::Debug for Request {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let host = self.uri.host().unwrap_or_default();
-        out.debug_struct("Request").field("method", &self.method).field("host", &host).finish_non_exhaustive()
+        out.debug_struct("Request")
+            .field("method", &self.method)
+            .field("host", &host)
+            .finish_non_exhaustive()
     }
 }
 
@@ -94,7 +114,10 @@ impl Response {
 impl fmt::Debug for Response {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let bytes = self.body.len();
-        out.debug_struct("Response").field("status", &self.status).field("bytes", &bytes).finish_non_exhaustive()
+        out.debug_struct("Response")
+            .field("status", &self.status)
+            .field("bytes", &bytes)
+            .finish_non_exhaustive()
     }
 }
 
@@ -115,11 +138,19 @@ impl Peer {
             Some("http") => false,
             _ => return Err(Error::unusable("the URL must begin with https://")),
         };
-        let authority = uri.authority().ok_or_else(|| Error::unusable("the URL has no host"))?;
+        let authority = uri
+            .authority()
+            .ok_or_else(|| Error::unusable("the URL has no host"))?;
         if authority.as_str().contains('@') {
-            return Err(Error::unusable("a user name or password in the URL is not supported; use a header"));
+            return Err(Error::unusable(
+                "a user name or password in the URL is not supported; use a header",
+            ));
         }
-        let host = authority.host().trim_start_matches('[').trim_end_matches(']').to_owned();
+        let host = authority
+            .host()
+            .trim_start_matches('[')
+            .trim_end_matches(']')
+            .to_owned();
         let port = authority.port_u16().unwrap_or(if tls { 443 } else { 80 });
         Ok(Peer { tls, host, port })
     }
@@ -131,7 +162,11 @@ impl Peer {
 
     /// Host and port, also if that is the default one.
     pub(crate) fn authority(&self) -> String {
-        if self.port == self.usual_port() { format!("{self}:{}", self.port) } else { self.to_string() }
+        if self.port == self.usual_port() {
+            format!("{self}:{}", self.port)
+        } else {
+            self.to_string()
+        }
     }
 
     fn usual_port(&self) -> u16 {
@@ -139,7 +174,8 @@ impl Peer {
     }
 }
 
-/// As in the header `Host`: with brackets around IPv6, and the port only if it is not the default one.
+/// As in the header `Host`: with brackets around IPv6, and the port only if it is not the default
+/// one.
 impl fmt::Display for Peer {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.host.contains(':') {
@@ -147,7 +183,11 @@ impl fmt::Display for Peer {
         } else {
             out.write_str(&self.host)?;
         }
-        if self.port == self.usual_port() { Ok(()) } else { write!(out, ":{}", self.port) }
+        if self.port == self.usual_port() {
+            Ok(())
+        } else {
+            write!(out, ":{}", self.port)
+        }
     }
 }
 
@@ -164,10 +204,19 @@ mod tests {
 
     #[test]
     fn hosts_and_ports() {
-        assert_eq!(shown("https://discord.com/api/x"), "discord.com discord.com 443");
-        assert_eq!(shown("https://discord.com:8443/"), "discord.com:8443 discord.com 8443");
+        assert_eq!(
+            shown("https://discord.com/api/x"),
+            "discord.com discord.com 443"
+        );
+        assert_eq!(
+            shown("https://discord.com:8443/"),
+            "discord.com:8443 discord.com 8443"
+        );
         assert_eq!(shown("http://[::1]:80/"), "[::1] ::1 80");
-        assert_eq!(shown("ftp://peer/secret"), "unusable: the URL must begin with https://");
+        assert_eq!(
+            shown("ftp://peer/secret"),
+            "unusable: the URL must begin with https://"
+        );
         assert!(shown("https://user:secret@peer/").starts_with("unusable: a user name"));
     }
 }

@@ -1,5 +1,5 @@
-//! Asks a server only for its status and its certificate, which may be expired or not trusted. It does not matter who answers, so the
-//! request must have no password.
+//! Asks a server only for its status and its certificate, which may be expired or not trusted. It
+//! does not matter who answers, so the request must have no password.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -36,14 +36,32 @@ pub async fn probe(request: Request, timeout: Duration) -> Result<Probed, Error>
 
 async fn send(request: Request, timeout: Duration) -> Result<Probed, Error> {
     let (peer, deadline) = (Peer::of(&request.uri)?, Instant::now() + timeout);
-    let settings = Settings { plain_anywhere: true, ..Settings::default() };
-    let agent =
-        HeaderValue::from_str(&settings.user_agent).map_err(|_| Error::unusable("the user agent is invalid"))?;
+    let settings = Settings {
+        plain_anywhere: true,
+        ..Settings::default()
+    };
+    let agent = HeaderValue::from_str(&settings.user_agent)
+        .map_err(|_| Error::unusable("the user agent is invalid"))?;
     let (wire, seen) = (request.into_wire(&peer, &agent)?, Arc::new(OnceLock::new()));
     let exchange = async {
-        let mut connection = connect(&peer, &Tls::accepting_any(Arc::clone(&seen))?, &settings, deadline).await?;
-        within(deadline, Stage::Exchange, connection.sender.send_request(wire)).await?.map_err(|error| broken(&error))
+        let mut connection = connect(
+            &peer,
+            &Tls::accepting_any(Arc::clone(&seen))?,
+            &settings,
+            deadline,
+        )
+        .await?;
+        within(
+            deadline,
+            Stage::Exchange,
+            connection.sender.send_request(wire),
+        )
+        .await?
+        .map_err(|error| broken(&error))
     };
     let response = exchange.await.map_err(|error| error.at(peer.to_string()))?;
-    Ok(Probed { status: response.status().as_u16(), certificate: seen.get().cloned() })
+    Ok(Probed {
+        status: response.status().as_u16(),
+        certificate: seen.get().cloned(),
+    })
 }

@@ -1,6 +1,8 @@
-//! Proxies for requests to the internet: `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, also in lower case.
+//! Proxies for requests to the internet: `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, also in lower
+//! case.
 //!
-//! This machine and the local network are always reached directly, so that nobody has to list them in `NO_PROXY`.
+//! This machine and the local network are always reached directly, so that nobody has to list them
+//! in `NO_PROXY`.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -12,7 +14,16 @@ use hyper_util::client::proxy::matcher::Matcher;
 use crate::message::Peer;
 
 /// Endings of names that exist in local networks and clusters only.
-const LOCAL_DOMAINS: [&str; 8] = ["localhost", "localdomain", "local", "lan", "home", "home.arpa", "internal", "svc"];
+const LOCAL_DOMAINS: [&str; 8] = [
+    "localhost",
+    "localdomain",
+    "local",
+    "lan",
+    "home",
+    "home.arpa",
+    "internal",
+    "svc",
+];
 
 /// The proxies of a client; none by default. `Debug` shows no password.
 #[derive(Clone, Debug, Default)]
@@ -33,8 +44,15 @@ impl Proxies {
     #[must_use]
     pub fn from_environment(environment: &dyn Fn(&str) -> Option<String>) -> Proxies {
         let value = |name: &str| {
-            let mut values = [name, &name.to_ascii_lowercase()].map(environment).into_iter().flatten();
-            values.find(|value| !value.trim().is_empty()).unwrap_or_default().trim().to_owned()
+            let mut values = [name, &name.to_ascii_lowercase()]
+                .map(environment)
+                .into_iter()
+                .flatten();
+            values
+                .find(|value| !value.trim().is_empty())
+                .unwrap_or_default()
+                .trim()
+                .to_owned()
         };
         let mut unusable = Vec::new();
         let [https, http] = ["HTTPS_PROXY", "HTTP_PROXY"].map(|name| match value(name) {
@@ -46,29 +64,45 @@ impl Proxies {
         });
         let no = value("NO_PROXY");
         // The library applies `*` to names only.
-        let is_off = no.split(',').any(|entry| entry.trim() == "*") || (https.is_empty() && http.is_empty());
-        let matcher = (!is_off).then(|| Arc::new(Matcher::builder().https(https).http(http).no(no).build()));
+        let is_off =
+            no.split(',').any(|entry| entry.trim() == "*") || (https.is_empty() && http.is_empty());
+        let matcher =
+            (!is_off).then(|| Arc::new(Matcher::builder().https(https).http(http).no(no).build()));
         Proxies { matcher, unusable }
     }
 
-    /// A sentence for each variable that is ignored. It does not repeat the value, which may contain a password.
+    /// A sentence for each variable that is ignored. It does not repeat the value, which may
+    /// contain a password.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
-        let warning = |name| format!("{name} is ignored: expected http://HOST:PORT or http://USER:PASSWORD@HOST:PORT");
+        let warning = |name| {
+            format!(
+                "{name} is ignored: expected http://HOST:PORT or http://USER:PASSWORD@HOST:PORT"
+            )
+        };
         self.unusable.iter().map(warning).collect()
     }
 
     /// The proxy for a peer, unless its name says that it is local. Its addresses may still say so.
     pub(crate) fn of(&self, peer: &Peer) -> Option<Proxy> {
-        let matcher = self.matcher.as_ref().filter(|_| !is_local_name(&peer.host))?;
+        let matcher = self
+            .matcher
+            .as_ref()
+            .filter(|_| !is_local_name(&peer.host))?;
         let found = matcher.intercept(&peer.origin().to_ascii_lowercase().parse().ok()?)?;
-        Some(Proxy { peer: Peer::of(found.uri()).ok()?, authorization: found.basic_auth().cloned() })
+        Some(Proxy {
+            peer: Peer::of(found.uri()).ok()?,
+            authorization: found.basic_auth().cloned(),
+        })
     }
 }
 
 /// Whether a variable names a proxy that is spoken to in plain HTTP.
 fn is_usable(url: &str) -> bool {
-    let found = Matcher::builder().all(url).build().intercept(&Uri::from_static("http://example.org/"));
+    let found = Matcher::builder()
+        .all(url)
+        .build()
+        .intercept(&Uri::from_static("http://example.org/"));
     found.is_some_and(|proxy| Peer::of(proxy.uri()).is_ok_and(|peer| !peer.tls))
 }
 
@@ -78,7 +112,10 @@ fn is_local_name(host: &str) -> bool {
     }
     let host = host.trim_end_matches('.').to_ascii_lowercase();
     !host.contains('.')
-        || LOCAL_DOMAINS.iter().any(|end| host.strip_suffix(end).is_some_and(|rest| rest.ends_with('.')))
+        || LOCAL_DOMAINS.iter().any(|end| {
+            host.strip_suffix(end)
+                .is_some_and(|rest| rest.ends_with('.'))
+        })
 }
 
 /// Whether all addresses are on this machine or in a private network.
@@ -90,7 +127,10 @@ pub(crate) fn are_local(addresses: &[SocketAddr]) -> bool {
 fn is_local(address: IpAddr) -> bool {
     match address.to_canonical() {
         IpAddr::V4(v4) => {
-            v4.is_loopback() || v4.is_private() || v4.is_link_local() || matches!(v4.octets(), [100, 64..128, ..])
+            v4.is_loopback()
+                || v4.is_private()
+                || v4.is_link_local()
+                || matches!(v4.octets(), [100, 64..128, ..])
         }
         IpAddr::V6(v6) => v6.is_loopback() || v6.is_unique_local() || v6.is_unicast_link_local(),
     }

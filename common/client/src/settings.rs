@@ -14,9 +14,11 @@ pub struct Settings {
     pub body_limit: usize,
     /// Additional root certificates, or the self-signed certificate of the server (PEM).
     pub extra_roots: Option<Vec<u8>>,
-    /// Accepts only this certificate (PEM), whoever signed it and whatever its name: that of a server on this machine.
+    /// Accepts only this certificate (PEM), whoever signed it and whatever its name: that of a
+    /// server on this machine.
     pub only_certificate: Option<Vec<u8>>,
-    /// Accepts every certificate. Only for a protocol that authenticates and encrypts its messages itself.
+    /// Accepts every certificate. Only for a protocol that authenticates and encrypts its messages
+    /// itself.
     pub any_certificate: bool,
     /// The name that the certificate of a server must have, in place of the host of the URL.
     pub server_name: Option<String>,
@@ -26,7 +28,8 @@ pub struct Settings {
     pub plain_loopback: bool,
     /// Allows `http://` to this machine and to private addresses.
     pub plain_local: bool,
-    /// Allows `http://` to every host: only for servers in the local network whose URL and responses are not secret.
+    /// Allows `http://` to every host: only for servers in the local network whose URL and
+    /// responses are not secret.
     pub plain_anywhere: bool,
     /// The proxies for hosts on the internet.
     pub proxies: Proxies,

@@ -20,7 +20,8 @@ use crate::trust::{self, Trusted, Verifier};
 /// The largest number of TLS sessions that are kept for resumption.
 const SESSIONS: usize = 16;
 
-/// TLS 1.2 and 1.3 with ring. Trusts the root certificates of Mozilla and of the system, and additional ones.
+/// TLS 1.2 and 1.3 with ring. Trusts the root certificates of Mozilla and of the system, and
+/// additional ones.
 #[derive(Clone, Debug)]
 pub struct Tls {
     config: Arc<ClientConfig>,
@@ -34,37 +35,56 @@ impl Tls {
     /// # Errors
     /// `unusable`: there is no certificate in `extra_roots`, or an invalid one.
     pub fn new(extra_roots: Option<&[u8]>) -> Result<Tls, Error> {
-        Ok(Tls { config: Arc::new(config(Trusted::also(extra_roots)?, None)?), server_name: None })
+        Ok(Tls {
+            config: Arc::new(config(Trusted::also(extra_roots)?, None)?),
+            server_name: None,
+        })
     }
 
     pub(crate) fn for_http(settings: &Settings) -> Result<Tls, Error> {
-        let usual =
-            if settings.any_certificate { Trusted::Any } else { Trusted::also(settings.extra_roots.as_deref())? };
-        let trusted = settings.only_certificate.as_deref().map_or(Ok(usual), Trusted::only)?;
+        let usual = if settings.any_certificate {
+            Trusted::Any
+        } else {
+            Trusted::also(settings.extra_roots.as_deref())?
+        };
+        let trusted = settings
+            .only_certificate
+            .as_deref()
+            .map_or(Ok(usual), Trusted::only)?;
         let mut config = config(trusted, settings.identity.as_ref())?;
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
-        Ok(Tls { config: Arc::new(config), server_name: settings.server_name.clone() })
+        Ok(Tls {
+            config: Arc::new(config),
+            server_name: settings.server_name.clone(),
+        })
     }
 
     /// For one connection, whose certificate is put into `seen`.
     pub(crate) fn accepting_any(seen: Arc<OnceLock<Vec<u8>>>) -> Result<Tls, Error> {
-        Ok(Tls { config: Arc::new(config(Trusted::Probe(seen), None)?), server_name: None })
+        Ok(Tls {
+            config: Arc::new(config(Trusted::Probe(seen), None)?),
+            server_name: None,
+        })
     }
 
     /// Encrypts a connection to `host`. The caller sets the deadline.
     ///
     /// # Errors
-    /// `tls`: the server is not trusted, or has no TLS; `reset`: the connection broke; `unusable`: `host` is not a host name.
+    /// `tls`: the server is not trusted, or has no TLS; `reset`: the connection broke; `unusable`:
+    /// `host` is not a host name.
     pub async fn handshake<S: AsyncRead + AsyncWrite + Unpin>(
         &self,
         host: &str,
         stream: S,
     ) -> Result<TlsStream<S>, Error> {
         let host = self.server_name.as_deref().unwrap_or(host);
-        let name =
-            ServerName::try_from(host.to_owned()).map_err(|_| Error::unusable("this is not a valid host name"))?;
+        let name = ServerName::try_from(host.to_owned())
+            .map_err(|_| Error::unusable("this is not a valid host name"))?;
         trust::read_system().await;
-        TlsConnector::from(Arc::clone(&self.config)).connect(name, stream).await.map_err(|error| broken(&error))
+        TlsConnector::from(Arc::clone(&self.config))
+            .connect(name, stream)
+            .await
+            .map_err(|error| broken(&error))
     }
 }
 
@@ -77,20 +97,27 @@ fn broken(error: &io::Error) -> Error {
 
 fn config(trusted: Trusted, identity: Option<&Identity>) -> Result<ClientConfig, Error> {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
-    let certificate = identity.map(|identity| certified(identity, &provider)).transpose()?;
-    let builder = ClientConfig::builder_with_provider(Arc::clone(&provider)).with_safe_default_protocol_versions();
+    let certificate = identity
+        .map(|identity| certified(identity, &provider))
+        .transpose()?;
+    let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
+        .with_safe_default_protocol_versions();
     let builder = builder.map_err(|_| Error::unusable("no TLS version is available"))?;
-    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(Verifier { trusted, provider }));
+    let builder = builder
+        .dangerous()
+        .with_custom_certificate_verifier(Arc::new(Verifier { trusted, provider }));
     let mut config = match certificate {
-        Some(certificate) => builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certificate))),
+        Some(certificate) => {
+            builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certificate)))
+        }
         None => builder.with_no_client_auth(),
     };
     config.resumption = Resumption::in_memory_sessions(SESSIONS);
     Ok(config)
 }
 
-/// The client certificate with its key. rustls would compare the two and refuse certificates of X.509 version 1, which MicroK8s gives
-/// its users; the peer compares them anyway.
+/// The client certificate with its key. rustls would compare the two and refuse certificates of
+/// X.509 version 1, which MicroK8s gives its users; the peer compares them anyway.
 fn certified(identity: &Identity, provider: &CryptoProvider) -> Result<CertifiedKey, Error> {
     let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(&identity.certificates).collect();
     let chain = chain.ok().filter(|chain| !chain.is_empty());

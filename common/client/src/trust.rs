@@ -1,7 +1,8 @@
 //! Which certificates of servers are accepted.
 //!
-//! Trusted are Mozilla's root certificates, those of the system, and the additional ones of a client. The system's are in the
-//! distribution's usual place, or where `SSL_CERT_FILE` and `SSL_CERT_DIR` say. They are read once, before the first handshake.
+//! Trusted are Mozilla's root certificates, those of the system, and the additional ones of a
+//! client. The system's are in the distribution's usual place, or where `SSL_CERT_FILE` and
+//! `SSL_CERT_DIR` say. They are read once, before the first handshake.
 
 use std::sync::{Arc, OnceLock};
 
@@ -32,10 +33,17 @@ impl System {
         let found = rustls_native_certs::load_native_certs();
         let is_new = |certificate: &CertificateDer<'static>| {
             let mut one = RootCertStore::empty();
-            one.add(certificate.clone()).is_ok() && one.roots.iter().all(|root| !TLS_SERVER_ROOTS.contains(root))
+            one.add(certificate.clone()).is_ok()
+                && one
+                    .roots
+                    .iter()
+                    .all(|root| !TLS_SERVER_ROOTS.contains(root))
         };
         let problem = found.errors.first().map(ToString::to_string);
-        System { certificates: found.certs.into_iter().filter(is_new).collect(), problem }
+        System {
+            certificates: found.certs.into_iter().filter(is_new).collect(),
+            problem,
+        }
     }
 }
 
@@ -63,15 +71,22 @@ pub(crate) enum Trusted {
 impl Trusted {
     /// The usual authorities, and those in `pem`.
     pub(crate) fn also(pem: Option<&[u8]>) -> Result<Trusted, Error> {
-        let Some(pem) = pem else { return Ok(Trusted::Also(Vec::new())) };
+        let Some(pem) = pem else {
+            return Ok(Trusted::Also(Vec::new()));
+        };
         let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
-        let certificates = certificates.map_err(|_| Error::unusable("the additional root certificates are not PEM"))?;
+        let certificates = certificates
+            .map_err(|_| Error::unusable("the additional root certificates are not PEM"))?;
         if certificates.is_empty() {
-            return Err(Error::unusable("the additional root certificates are empty"));
+            return Err(Error::unusable(
+                "the additional root certificates are empty",
+            ));
         }
         for certificate in &certificates {
             let added = RootCertStore::empty().add(certificate.clone());
-            added.map_err(|error| Error::unusable(format!("invalid additional root certificate: {error}")))?;
+            added.map_err(|error| {
+                Error::unusable(format!("invalid additional root certificate: {error}"))
+            })?;
         }
         Ok(Trusted::Also(certificates))
     }
@@ -79,12 +94,14 @@ impl Trusted {
     /// The certificate in `pem`.
     pub(crate) fn only(pem: &[u8]) -> Result<Trusted, Error> {
         let certificate = CertificateDer::from_pem_slice(pem);
-        certificate.map(Trusted::Only).map_err(|_| Error::unusable("the server's certificate is not PEM"))
+        certificate
+            .map(Trusted::Only)
+            .map_err(|_| Error::unusable("the server's certificate is not PEM"))
     }
 }
 
-/// Accepts what is trusted. That the server has the key of its certificate is checked, except for a probe: devices have
-/// certificates of X.509 version 1 and short keys.
+/// Accepts what is trusted. That the server has the key of its certificate is checked, except for a
+/// probe: devices have certificates of X.509 version 1 and short keys.
 #[derive(Debug)]
 pub(crate) struct Verifier {
     pub(crate) trusted: Trusted,
@@ -103,26 +120,43 @@ impl ServerCertVerifier for Verifier {
         let extra = match &self.trusted {
             Trusted::Also(extra) => extra,
             Trusted::Any => return Ok(ServerCertVerified::assertion()),
-            Trusted::Only(known) if known == certificate => return Ok(ServerCertVerified::assertion()),
+            Trusted::Only(known) if known == certificate => {
+                return Ok(ServerCertVerified::assertion());
+            }
             Trusted::Only(_) => return Err(CertificateError::ApplicationVerificationFailure.into()),
             Trusted::Probe(seen) => {
                 seen.get_or_init(|| certificate.to_vec());
                 return Ok(ServerCertVerified::assertion());
             }
         };
-        let own = || extra.iter().chain(SYSTEM.get().into_iter().flat_map(|system| &system.certificates));
+        let own = || {
+            extra.iter().chain(
+                SYSTEM
+                    .get()
+                    .into_iter()
+                    .flat_map(|system| &system.certificates),
+            )
+        };
         let mut roots = RootCertStore::from_iter(TLS_SERVER_ROOTS.iter().cloned());
         roots.add_parsable_certificates(own().cloned());
         let is_listed = own().any(|trusted| trusted == certificate);
         let parsed = ParsedCertificate::try_from(certificate)?;
         let algorithms = self.provider.signature_verification_algorithms.all;
-        match verify_server_cert_signed_by_trust_anchor(&parsed, &roots, intermediates, now, algorithms) {
-            // `openssl req -x509` marks its certificates as authorities. The dates are checked before this mark.
+        match verify_server_cert_signed_by_trust_anchor(
+            &parsed,
+            &roots,
+            intermediates,
+            now,
+            algorithms,
+        ) {
+            // `openssl req -x509` marks its certificates as authorities. The dates are checked
+            // before this mark.
             Err(error) if is_listed && is_authority(&error) => {}
             signed => signed?,
         }
         match verify_server_name(&parsed, name) {
-            // Nor does it write a name where clients look for one. Whoever has this key could sign for any name.
+            // Nor does it write a name where clients look for one. Whoever has this key could sign
+            // for any name.
             Err(error) if is_listed && has_no_name(&error) => {}
             named => named?,
         }
@@ -138,7 +172,12 @@ impl ServerCertVerifier for Verifier {
         if matches!(self.trusted, Trusted::Probe(_)) {
             return Ok(HandshakeSignatureValid::assertion());
         }
-        verify_tls12_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
+        verify_tls12_signature(
+            message,
+            certificate,
+            signature,
+            &self.provider.signature_verification_algorithms,
+        )
     }
 
     fn verify_tls13_signature(
@@ -150,15 +189,23 @@ impl ServerCertVerifier for Verifier {
         if matches!(self.trusted, Trusted::Probe(_)) {
             return Ok(HandshakeSignatureValid::assertion());
         }
-        verify_tls13_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
+        verify_tls13_signature(
+            message,
+            certificate,
+            signature,
+            &self.provider.signature_verification_algorithms,
+        )
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.provider.signature_verification_algorithms.supported_schemes()
+        self.provider
+            .signature_verification_algorithms
+            .supported_schemes()
     }
 }
 
-/// Whether the server's own certificate is marked as an authority. rustls has no variant for this error.
+/// Whether the server's own certificate is marked as an authority. rustls has no variant for this
+/// error.
 fn is_authority(error: &rustls::Error) -> bool {
     matches!(error, rustls::Error::InvalidCertificate(CertificateError::Other(other))
         if format!("{other:?}").contains("CaUsedAsEndEntity"))
@@ -171,15 +218,24 @@ fn has_no_name(error: &rustls::Error) -> bool {
 
 /// Why a handshake failed, for a person.
 pub(crate) fn explain(error: &rustls::Error) -> String {
-    const REMEDY: &str = "add that to the system's certificates, or name its file in the configuration";
+    const REMEDY: &str =
+        "add that to the system's certificates, or name its file in the configuration";
     let problem = SYSTEM.get().and_then(|system| system.problem.as_ref());
-    let problem = problem.map(|problem| format!(" (the system's certificates: {problem})")).unwrap_or_default();
+    let problem = problem
+        .map(|problem| format!(" (the system's certificates: {problem})"))
+        .unwrap_or_default();
     match error {
         rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer) => {
-            format!("its certificate is from an unknown authority (UnknownIssuer): {REMEDY}{problem}")
+            format!(
+                "its certificate is from an unknown authority (UnknownIssuer): {REMEDY}{problem}"
+            )
         }
-        _ if is_authority(error) => format!("it has a self-signed certificate that is not trusted: {REMEDY}{problem}"),
-        rustls::Error::InvalidMessage(_) => format!("it does not answer with TLS on this port ({error})"),
+        _ if is_authority(error) => {
+            format!("it has a self-signed certificate that is not trusted: {REMEDY}{problem}")
+        }
+        rustls::Error::InvalidMessage(_) => {
+            format!("it does not answer with TLS on this port ({error})")
+        }
         _ => error.to_string(),
     }
 }

@@ -18,10 +18,20 @@ impl Ini {
     pub fn parse(text: &str) -> Ini {
         let mut ini = Ini::default();
         for line in joined(text) {
-            if let Some(name) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
-                ini.sections.push(Section { name: name.to_owned(), settings: Vec::new() });
-            } else if let (Some(section), Some((key, value))) = (ini.sections.last_mut(), line.split_once('=')) {
-                section.settings.push((key.trim_end().to_owned(), value.trim_start().to_owned()));
+            if let Some(name) = line
+                .strip_prefix('[')
+                .and_then(|rest| rest.strip_suffix(']'))
+            {
+                ini.sections.push(Section {
+                    name: name.to_owned(),
+                    settings: Vec::new(),
+                });
+            } else if let (Some(section), Some((key, value))) =
+                (ini.sections.last_mut(), line.split_once('='))
+            {
+                section
+                    .settings
+                    .push((key.trim_end().to_owned(), value.trim_start().to_owned()));
             }
         }
         ini
@@ -42,9 +52,14 @@ impl Ini {
     #[must_use]
     pub fn all(&self, section: &str, key: &str) -> Vec<&str> {
         let sections = self.sections.iter().filter(|one| one.name == section);
-        let values = sections.flat_map(|one| &one.settings).filter(|(name, _)| name == key);
-        let mut last: Vec<&str> =
-            values.rev().map(|(_, value)| value.as_str()).take_while(|value| !value.is_empty()).collect();
+        let values = sections
+            .flat_map(|one| &one.settings)
+            .filter(|(name, _)| name == key);
+        let mut last: Vec<&str> = values
+            .rev()
+            .map(|(_, value)| value.as_str())
+            .take_while(|value| !value.is_empty())
+            .collect();
         last.reverse();
         last
     }
@@ -52,14 +67,19 @@ impl Ini {
     /// The names of the sections, each once, sorted.
     #[must_use]
     pub fn names(&self) -> Vec<&str> {
-        let mut names: Vec<&str> = self.sections.iter().map(|section| section.name.as_str()).collect();
+        let mut names: Vec<&str> = self
+            .sections
+            .iter()
+            .map(|section| section.name.as_str())
+            .collect();
         names.sort_unstable();
         names.dedup();
         names
     }
 }
 
-/// The lines without comments and surrounding spaces. A backslash at the end of a line joins it with the next one.
+/// The lines without comments and surrounding spaces. A backslash at the end of a line joins it
+/// with the next one.
 fn joined(text: &str) -> Vec<String> {
     let mut lines = Vec::new();
     let mut open = String::new();
@@ -101,9 +121,15 @@ mod tests {
     fn a_later_file_has_priority_and_an_empty_value_resets() {
         let mut ini = Ini::parse("[Main]\nMechanism=none\nA=1\n");
         ini.append(Ini::parse("[Main]\nMechanism=zram\nA=\n"));
-        assert_eq!((ini.get("Main", "Mechanism"), ini.get("Main", "A")), (Some("zram"), None));
+        assert_eq!(
+            (ini.get("Main", "Mechanism"), ini.get("Main", "A")),
+            (Some("zram"), None)
+        );
         ini.append(Ini::parse("[Main]\nA=2\nA=3\n"));
-        assert_eq!((ini.all("Main", "A"), ini.all("Main", "Mechanism")), (vec!["2", "3"], vec!["none", "zram"]));
+        assert_eq!(
+            (ini.all("Main", "A"), ini.all("Main", "Mechanism")),
+            (vec!["2", "3"], vec!["none", "zram"])
+        );
     }
 
     proptest! {

@@ -1,4 +1,5 @@
-//! Reads the files of a host below a given root: `/`, the mounted root of the host in a container, or a recording.
+//! Reads the files of a host below a given root: `/`, the mounted root of the host in a container,
+//! or a recording.
 //!
 //! - [`root`]: reads files, and follows links as the host itself would.
 //! - [`systemd`]: which units systemd starts. [`settings`]: what its files and their drop-ins say.

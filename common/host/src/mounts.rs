@@ -20,11 +20,25 @@ pub struct Mount {
 pub fn parse(mountinfo: &[u8]) -> Vec<Mount> {
     let mount = |line: &[u8]| {
         let mut fields = line.split(|byte| *byte == b' ').skip(3);
-        let (root, point) = (octal::unescape(fields.next()?), octal::unescape(fields.next()?));
-        let mut rest = fields.skip_while(|field| *field != b"-").skip(1).map(octal::unescape);
-        Some(Mount { root, point, kind: rest.next()?, source: rest.next()? })
+        let (root, point) = (
+            octal::unescape(fields.next()?),
+            octal::unescape(fields.next()?),
+        );
+        let mut rest = fields
+            .skip_while(|field| *field != b"-")
+            .skip(1)
+            .map(octal::unescape);
+        Some(Mount {
+            root,
+            point,
+            kind: rest.next()?,
+            source: rest.next()?,
+        })
     };
-    mountinfo.split(|byte| *byte == b'\n').filter_map(mount).collect()
+    mountinfo
+        .split(|byte| *byte == b'\n')
+        .filter_map(mount)
+        .collect()
 }
 
 /// A mount, and what the kernel says about its file system.
@@ -39,7 +53,8 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Whether the file system has this option. The options of the mount do not count: a sandbox makes every mount `ro`.
+    /// Whether the file system has this option. The options of the mount do not count: a sandbox
+    /// makes every mount `ro`.
     #[must_use]
     pub fn has_option(&self, option: &str) -> bool {
         self.options.split(',').any(|found| found == option)
@@ -53,23 +68,39 @@ pub fn entries(mountinfo: &[u8]) -> Vec<Entry> {
         let mut fields = line.split(|byte| *byte == b' ');
         let (major, minor) = std::str::from_utf8(fields.nth(2)?).ok()?.split_once(':')?;
         let options = String::from_utf8_lossy(fields.next_back()?).into_owned();
-        Some(Entry { mount: parse(line).pop()?, device: (major.parse().ok()?, minor.parse().ok()?), options })
+        Some(Entry {
+            mount: parse(line).pop()?,
+            device: (major.parse().ok()?, minor.parse().ok()?),
+            options,
+        })
     };
-    mountinfo.split(|byte| *byte == b'\n').filter_map(entry).collect()
+    mountinfo
+        .split(|byte| *byte == b'\n')
+        .filter_map(entry)
+        .collect()
 }
 
-/// Where the whole file system with this device number, such as `8:2`, is mounted. Of several mount points, the shortest.
+/// Where the whole file system with this device number, such as `8:2`, is mounted. Of several mount
+/// points, the shortest.
 #[must_use]
 pub fn point_of(mountinfo: &[u8], number: &[u8]) -> Option<String> {
     let has_number = |line: &&[u8]| line.split(|byte| *byte == b' ').nth(2) == Some(number);
-    let mounts = mountinfo.split(|byte| *byte == b'\n').filter(has_number).flat_map(parse);
-    mounts.filter(|mount| mount.root == "/").map(|mount| mount.point).min_by_key(String::len)
+    let mounts = mountinfo
+        .split(|byte| *byte == b'\n')
+        .filter(has_number)
+        .flat_map(parse);
+    mounts
+        .filter(|mount| mount.root == "/")
+        .map(|mount| mount.point)
+        .min_by_key(String::len)
 }
 
 /// Whether something is mounted exactly at `point`.
 #[must_use]
 pub fn is_mount_point(mountinfo: &[u8], point: &str) -> bool {
-    let points = mountinfo.split(|byte| *byte == b'\n').filter_map(|line| line.split(|byte| *byte == b' ').nth(4));
+    let points = mountinfo
+        .split(|byte| *byte == b'\n')
+        .filter_map(|line| line.split(|byte| *byte == b' ').nth(4));
     points.map(octal::unescape).any(|mounted| mounted == point)
 }
 
@@ -84,7 +115,12 @@ mod tests {
                      7 1 0:1 /etc/hosts /a\\040b rw - tmpfs tmpfs rw\n";
         assert!(is_mount_point(text, "/etc/hostname"));
         let mounts = parse(
-            &[text, &b"9 1 0:5 / /tank rw shared:7 master:1 - zfs tank/my\\040data rw\n1 2 3 4 /cut -"[..]].concat(),
+            &[
+                text,
+                &b"9 1 0:5 / /tank rw shared:7 master:1 - zfs tank/my\\040data rw\n1 2 3 4 /cut -"
+                    [..],
+            ]
+            .concat(),
         );
         let last = Mount {
             root: "/".to_owned(),

@@ -1,7 +1,7 @@
 //! The octal escapes of the kernel and getmntent(3) for spaces and similar characters in a field.
 
-/// Replaces the escapes in a field: `\040` is a space, `\134` a backslash. Other backslashes stay, and bytes that are not UTF-8
-/// become U+FFFD.
+/// Replaces the escapes in a field: `\040` is a space, `\134` a backslash. Other backslashes stay,
+/// and bytes that are not UTF-8 become U+FFFD.
 ///
 /// Written by `mangle_path` of the kernel (fs/seq_file.c) with exactly three digits.
 #[must_use]

@@ -1,4 +1,5 @@
-//! The root folder of the machine: `/`, the mounted root of the host in a container, or a recording.
+//! The root folder of the machine: `/`, the mounted root of the host in a container, or a
+//! recording.
 
 use std::collections::VecDeque;
 use std::ffi::OsString;
@@ -48,13 +49,20 @@ impl Root {
     /// The machine below `folder`.
     #[must_use]
     pub fn new(folder: &Path) -> Root {
-        Root { folder: folder.to_owned(), is_own: folder == Path::new("/"), trace: None }
+        Root {
+            folder: folder.to_owned(),
+            is_own: folder == Path::new("/"),
+            trace: None,
+        }
     }
 
     /// The same root, treated as the root of this process. For tests.
     #[must_use]
     pub fn made_own(self) -> Root {
-        Root { is_own: true, ..self }
+        Root {
+            is_own: true,
+            ..self
+        }
     }
 
     /// Whether this is the root of this process.
@@ -63,10 +71,15 @@ impl Root {
         self.is_own
     }
 
-    /// The path of the list of mounts. A service cannot see the first process, and a container has other mounts than its host.
+    /// The path of the list of mounts. A service cannot see the first process, and a container has
+    /// other mounts than its host.
     #[must_use]
     pub fn mountinfo(&self) -> &'static str {
-        if self.is_own { "proc/self/mountinfo" } else { "proc/1/mountinfo" }
+        if self.is_own {
+            "proc/self/mountinfo"
+        } else {
+            "proc/1/mountinfo"
+        }
     }
 
     /// Reads a whole file.
@@ -87,7 +100,8 @@ impl Root {
         bounded::read_text(&self.resolve(path)?, limit)
     }
 
-    /// Reads a whole text that somebody else may have replaced by something that hangs, such as a named pipe.
+    /// Reads a whole text that somebody else may have replaced by something that hangs, such as a
+    /// named pipe.
     ///
     /// # Errors
     /// As [`bounded::read_text`]; `refused` for anything but a regular file.
@@ -96,7 +110,8 @@ impl Root {
         let place = self.resolve(path)?;
         match fs::metadata(&place) {
             Ok(found) if !found.is_file() => {
-                let failure = Failure::new(FailureKind::Refused, "read", place.display().to_string());
+                let failure =
+                    Failure::new(FailureKind::Refused, "read", place.display().to_string());
                 Err(failure.because("it is no regular file"))
             }
             _ => bounded::read_text(&place, limit),
@@ -109,7 +124,10 @@ impl Root {
     /// As [`bounded::list`], except `absent`.
     pub fn list(&self, path: &str) -> Result<Vec<String>, Failure> {
         self.used(path, Use::List);
-        absent_is(Vec::new(), bounded::list(&self.resolve(path)?, ENTRIES_LIMIT))
+        absent_is(
+            Vec::new(),
+            bounded::list(&self.resolve(path)?, ENTRIES_LIMIT),
+        )
     }
 
     /// The kind of entry at a path.
@@ -125,7 +143,10 @@ impl Root {
             found if found.is_dir() => Ok(Entry::Folder),
             found => Ok(Entry::File(found.len())),
         };
-        absent_is(Entry::Absent, look().map_err(|error: io::Error| Failure::io("look at", &place, error)))
+        absent_is(
+            Entry::Absent,
+            look().map_err(|error: io::Error| Failure::io("look at", &place, error)),
+        )
     }
 
     /// The path after following all links, as on the machine itself (`/dev/sda2`).
@@ -143,9 +164,13 @@ impl Root {
     /// # Errors
     /// `absent` if it has not, `denied` if there is no permission to check.
     pub fn is_of_host(&self) -> Result<(), Failure> {
-        let missing = |why: &str| Err(Failure::new(FailureKind::Absent, "find", "the files of the host").because(why));
+        let missing = |why: &str| {
+            Err(Failure::new(FailureKind::Absent, "find", "the files of the host").because(why))
+        };
         if self.is_own && self.is_of_container() {
-            return missing("this is a container: mount the host's root read-only and name it with --root");
+            return missing(
+                "this is a container: mount the host's root read-only and name it with --root",
+            );
         }
         match self.entry("etc")? {
             Entry::Absent => missing("there is no etc below the root: mount the host's read-only"),
@@ -153,7 +178,8 @@ impl Root {
         }
     }
 
-    /// Whether this process runs in a container. Every container runtime mounts `/etc/hostname`, but no host does.
+    /// Whether this process runs in a container. Every container runtime mounts `/etc/hostname`,
+    /// but no host does.
     #[must_use]
     pub fn is_of_container(&self) -> bool {
         let mounts = self.read("proc/self/mountinfo", MOUNTS_LIMIT);
@@ -168,7 +194,11 @@ impl Root {
 
     /// The real path after following links. An absolute link starts at this root.
     fn resolve(&self, path: &str) -> Result<PathBuf, Failure> {
-        if self.is_own { Ok(self.folder.join(path)) } else { Ok(self.folder.join(self.follow(path)?)) }
+        if self.is_own {
+            Ok(self.folder.join(path))
+        } else {
+            Ok(self.folder.join(self.follow(path)?))
+        }
     }
 
     fn follow(&self, path: &str) -> Result<PathBuf, Failure> {
@@ -210,7 +240,9 @@ impl Root {
 
 /// The components of a path, including `..`.
 fn parts(path: &Path) -> VecDeque<OsString> {
-    let steps = path.components().filter(|one| matches!(one, Component::Normal(_) | Component::ParentDir));
+    let steps = path
+        .components()
+        .filter(|one| matches!(one, Component::Normal(_) | Component::ParentDir));
     steps.map(|one| one.as_os_str().to_owned()).collect()
 }
 

@@ -1,7 +1,8 @@
 //! Finds out which units systemd will start at boot, from the files in its folders.
 //!
-//! A unit is started at boot if another unit wants it (a link in a folder `*.wants` or `*.requires`), its file exists, and it is not
-//! masked (a link to `/dev/null` or an empty file in an earlier folder). systemd.unit(5), "unit file load path".
+//! A unit is started at boot if another unit wants it (a link in a folder `*.wants` or
+//! `*.requires`), its file exists, and it is not masked (a link to `/dev/null` or an empty file in
+//! an earlier folder). systemd.unit(5), "unit file load path".
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -32,7 +33,13 @@ const GENERATORS: [&str; 5] = [
     "lib/systemd/system-generators",
 ];
 /// The folders of start scripts, for services without a unit.
-const LEVELS: [&str; 5] = ["etc/rc2.d", "etc/rc3.d", "etc/rc4.d", "etc/rc5.d", "etc/rcS.d"];
+const LEVELS: [&str; 5] = [
+    "etc/rc2.d",
+    "etc/rc3.d",
+    "etc/rc4.d",
+    "etc/rc5.d",
+    "etc/rcS.d",
+];
 
 /// The folders of systemd below a root.
 #[derive(Debug)]
@@ -46,24 +53,35 @@ impl<'r> Systemd<'r> {
     /// Lists the wanted units.
     ///
     /// # Errors
-    /// `absent` if the root does not have the host's files, `denied` if they cannot be read, `unsupported` without systemd.
+    /// `absent` if the root does not have the host's files, `denied` if they cannot be read,
+    /// `unsupported` without systemd.
     pub fn read(root: &'r Root) -> Result<Systemd<'r>, Failure> {
         root.is_of_host()?;
         if root.entry("usr/lib")? == Entry::Absent && root.entry("lib")? == Entry::Absent {
             let why = "there is no usr/lib below the root: mount the host's read-only";
-            return Err(Failure::new(FailureKind::Absent, "find", "the units of the host").because(why));
+            return Err(
+                Failure::new(FailureKind::Absent, "find", "the units of the host").because(why),
+            );
         }
         if !is_there(root)? {
             let why = "there is no systemd on this host: what its init starts at boot is not known";
-            return Err(Failure::new(FailureKind::Unsupported, "find", "the units of the host").because(why));
+            return Err(
+                Failure::new(FailureKind::Unsupported, "find", "the units of the host")
+                    .because(why),
+            );
         }
         let mut wanted = BTreeMap::new();
         // If /lib is a link to /usr/lib, its folders were read already.
         let merged = matches!(root.entry("lib")?, Entry::Link(_));
-        for folder in UNITS.into_iter().filter(|folder| !(merged && folder.starts_with("lib/"))) {
+        for folder in UNITS
+            .into_iter()
+            .filter(|folder| !(merged && folder.starts_with("lib/")))
+        {
             for wants in root.list(folder)?.into_iter().filter(|name| is_wants(name)) {
                 for unit in root.list(&format!("{folder}/{wants}"))? {
-                    wanted.entry(unit.clone()).or_insert_with(|| format!("/{folder}/{wants}/{unit}"));
+                    wanted
+                        .entry(unit.clone())
+                        .or_insert_with(|| format!("/{folder}/{wants}/{unit}"));
                 }
             }
         }
@@ -74,7 +92,10 @@ impl<'r> Systemd<'r> {
     ///
     /// # Errors
     /// `denied` if a folder cannot be read.
-    pub fn starts(&self, is_meant: impl Fn(&str) -> bool) -> Result<Vec<(String, String)>, Failure> {
+    pub fn starts(
+        &self,
+        is_meant: impl Fn(&str) -> bool,
+    ) -> Result<Vec<(String, String)>, Failure> {
         let mut starting = Vec::new();
         for (unit, link) in self.wanted.iter().filter(|(unit, _)| is_meant(unit)) {
             if file(self.root, unit)?.is_some() {
@@ -84,7 +105,8 @@ impl<'r> Systemd<'r> {
         Ok(starting)
     }
 
-    /// The file that starts a service at boot: the link that wants its unit, or a start script if there is no unit.
+    /// The file that starts a service at boot: the link that wants its unit, or a start script if
+    /// there is no unit.
     ///
     /// # Errors
     /// As [`Systemd::starts`].
@@ -92,14 +114,28 @@ impl<'r> Systemd<'r> {
         if let Some((_, link)) = self.starts(|wanted| wanted == unit)?.into_iter().next() {
             return Ok(Some(link));
         }
-        let has_unit = UNITS.iter().map(|folder| self.root.entry(&format!("{folder}/{unit}")));
-        let has_unit = has_unit.collect::<Result<Vec<_>, _>>()?.iter().any(|entry| *entry != Entry::Absent);
-        if has_unit { Ok(None) } else { self.start_script(unit.trim_end_matches(".service")) }
+        let has_unit = UNITS
+            .iter()
+            .map(|folder| self.root.entry(&format!("{folder}/{unit}")));
+        let has_unit = has_unit
+            .collect::<Result<Vec<_>, _>>()?
+            .iter()
+            .any(|entry| *entry != Entry::Absent);
+        if has_unit {
+            Ok(None)
+        } else {
+            self.start_script(unit.trim_end_matches(".service"))
+        }
     }
 
     fn start_script(&self, service: &str) -> Result<Option<String>, Failure> {
         for level in LEVELS {
-            if let Some(link) = self.root.list(level)?.into_iter().find(|link| is_start_of(link, service)) {
+            if let Some(link) = self
+                .root
+                .list(level)?
+                .into_iter()
+                .find(|link| is_start_of(link, service))
+            {
                 return Ok(Some(format!("/{level}/{link}")));
             }
         }
@@ -111,7 +147,8 @@ impl<'r> Systemd<'r> {
     /// # Errors
     /// As [`Systemd::starts`].
     pub fn generator(&self, name: &str) -> Result<Option<String>, Failure> {
-        first(self.root, &GENERATORS, name).map(|found| found.filter(|found| !found.masked).map(|found| found.path))
+        first(self.root, &GENERATORS, name)
+            .map(|found| found.filter(|found| !found.masked).map(|found| found.path))
     }
 }
 
@@ -123,8 +160,8 @@ pub fn is_masked(root: &Root, unit: &str) -> Result<bool, Failure> {
     Ok(first(root, &UNITS, unit)?.is_some_and(|found| found.masked))
 }
 
-/// The file of a unit that is not masked, without a leading slash. An instance such as `borg@photos.timer` has that of its template
-/// `borg@.timer`, unless there is one of its own.
+/// The file of a unit that is not masked, without a leading slash. An instance such as
+/// `borg@photos.timer` has that of its template `borg@.timer`, unless there is one of its own.
 ///
 /// # Errors
 /// `denied` if a folder cannot be read.
@@ -133,7 +170,9 @@ pub fn file(root: &Root, unit: &str) -> Result<Option<String>, Failure> {
         (None, Some(template)) => first(root, &UNITS, &template)?,
         (found, _) => found,
     };
-    Ok(found.filter(|found| !found.masked).map(|found| found.path.trim_start_matches('/').to_owned()))
+    Ok(found
+        .filter(|found| !found.masked)
+        .map(|found| found.path.trim_start_matches('/').to_owned()))
 }
 
 /// What a unit and its drop-ins say; `None` if it does not exist or is masked.
@@ -141,9 +180,13 @@ pub fn file(root: &Root, unit: &str) -> Result<Option<String>, Failure> {
 /// # Errors
 /// As [`file`], and if one of the files cannot be read.
 pub fn settings(root: &Root, unit: &str) -> Result<Option<Ini>, Failure> {
-    let Some(file) = file(root, unit)? else { return Ok(None) };
+    let Some(file) = file(root, unit)? else {
+        return Ok(None);
+    };
     let name = file.rsplit('/').next().unwrap_or(unit);
-    Ok(Some(Settings::read(root, &UNITS, name, |_| false)?.merged()))
+    Ok(Some(
+        Settings::read(root, &UNITS, name, |_| false)?.merged(),
+    ))
 }
 
 fn template(unit: &str) -> Option<String> {
@@ -153,7 +196,12 @@ fn template(unit: &str) -> Option<String> {
 
 /// Whether the host uses systemd. With another init these folders do not exist.
 fn is_there(root: &Root) -> Result<bool, Failure> {
-    for folder in ["usr/lib/systemd", "lib/systemd", "run/systemd/system", "etc/systemd"] {
+    for folder in [
+        "usr/lib/systemd",
+        "lib/systemd",
+        "run/systemd/system",
+        "etc/systemd",
+    ] {
         if root.entry(folder)? != Entry::Absent {
             return Ok(true);
         }
@@ -177,7 +225,10 @@ fn first(root: &Root, folders: &[&str], name: &str) -> Result<Option<Found>, Fai
             Entry::File(bytes) => bytes == 0,
             Entry::Folder => false,
         };
-        return Ok(Some(Found { path: format!("/{path}"), masked }));
+        return Ok(Some(Found {
+            path: format!("/{path}"),
+            masked,
+        }));
     }
     Ok(None)
 }
@@ -188,6 +239,8 @@ fn is_wants(folder: &str) -> bool {
 
 /// `S01dphys-swapfile`.
 fn is_start_of(link: &str, service: &str) -> bool {
-    let name = link.strip_prefix('S').map(|rest| rest.trim_start_matches(|letter: char| letter.is_ascii_digit()));
+    let name = link
+        .strip_prefix('S')
+        .map(|rest| rest.trim_start_matches(|letter: char| letter.is_ascii_digit()));
     name == Some(service)
 }

@@ -5,7 +5,8 @@ use std::io;
 use std::os::unix::fs::symlink;
 use std::path::Path;
 
-/// Writes a file below `root`, and replaces an existing one. A content that starts with `-> ` makes a link.
+/// Writes a file below `root`, and replaces an existing one. A content that starts with `-> ` makes
+/// a link.
 ///
 /// # Errors
 /// As the system says.

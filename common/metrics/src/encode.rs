@@ -10,17 +10,22 @@ use crate::snapshot::Snapshot;
 /// Content type of what [`encode`] writes.
 pub const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 
-/// Appends the families of `table` that have samples in `snapshots` to `out`, in the order of the table. All samples of a
-/// family are written together, also if they are in several snapshots.
+/// Appends the families of `table` that have samples in `snapshots` to `out`, in the order of the
+/// table. All samples of a family are written together, also if they are in several snapshots.
 ///
-/// Returns the number of samples that were dropped because an earlier snapshot had the same series: Prometheus refuses a page
-/// with two samples of one series.
+/// Returns the number of samples that were dropped because an earlier snapshot had the same series:
+/// Prometheus refuses a page with two samples of one series.
 pub fn encode(table: &[&Definition], snapshots: &[&Snapshot], out: &mut String) -> usize {
     let mut twice = 0;
     let mut blocks = Vec::with_capacity(snapshots.len());
     for definition in table {
         blocks.clear();
-        blocks.extend(snapshots.iter().map(|snapshot| snapshot.lines(definition)).filter(|lines| !lines.is_empty()));
+        blocks.extend(
+            snapshots
+                .iter()
+                .map(|snapshot| snapshot.lines(definition))
+                .filter(|lines| !lines.is_empty()),
+        );
         twice += write_family(out, definition, &blocks);
     }
     twice
@@ -54,7 +59,8 @@ fn write_header(out: &mut String, definition: &Definition) {
     out.push('\n');
 }
 
-/// Writes the lines of several snapshots without duplicates. Within one snapshot every series is unique already.
+/// Writes the lines of several snapshots without duplicates. Within one snapshot every series is
+/// unique already.
 fn write_without_duplicates(out: &mut String, blocks: &[&str]) -> usize {
     let mut seen = HashSet::new();
     let mut twice = 0;

@@ -1,7 +1,7 @@
 //! The family table: defines the name, help, type, unit and labels of every metric.
 //!
-//! [`families!`](crate::families) makes the table and a typed handle for each metric. [`lint`](crate::lint) checks the
-//! conventions for names.
+//! [`families!`](crate::families) makes the table and a typed handle for each metric.
+//! [`lint`](crate::lint) checks the conventions for names.
 
 /// The exposition type of a family.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,8 +54,16 @@ pub enum Unit {
 
 impl Unit {
     /// Every unit that can be part of a name.
-    pub const NAMED: [Unit; 8] =
-        [Unit::Bytes, Unit::Seconds, Unit::Ratio, Unit::Celsius, Unit::Volts, Unit::Hertz, Unit::Amperes, Unit::Watts];
+    pub const NAMED: [Unit; 8] = [
+        Unit::Bytes,
+        Unit::Seconds,
+        Unit::Ratio,
+        Unit::Celsius,
+        Unit::Volts,
+        Unit::Hertz,
+        Unit::Amperes,
+        Unit::Watts,
+    ];
 
     /// The word in the name, empty for [`Unit::None`].
     #[must_use]
@@ -108,7 +116,8 @@ pub struct Label {
 pub struct Definition {
     /// The metric's full name.
     pub name: &'static str,
-    /// One sentence, for HELP and the metrics page. It is written as it is, so [`lint`](crate::lint) allows no backslash.
+    /// One sentence, for HELP and the metrics page. It is written as it is, so
+    /// [`lint`](crate::lint) allows no backslash.
     pub help: &'static str,
     /// The exposition type.
     pub kind: Kind,
@@ -119,15 +128,16 @@ pub struct Definition {
 }
 
 impl Definition {
-    /// Whether it is only served for queries that were written for an earlier release. Its help then begins with `Deprecated:`.
+    /// Whether it is only served for queries that were written for an earlier release. Its help
+    /// then begins with `Deprecated:`.
     #[must_use]
     pub fn is_deprecated(&self) -> bool {
         self.help.starts_with("Deprecated:")
     }
 }
 
-/// A typed handle for a gauge or a counter. `N` is the number of labels, so that a sample with a missing label does not
-/// compile. Made by the macro [`families!`](crate::families).
+/// A typed handle for a gauge or a counter. `N` is the number of labels, so that a sample with a
+/// missing label does not compile. Made by the macro [`families!`](crate::families).
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Family<const N: usize> {
@@ -135,7 +145,8 @@ pub struct Family<const N: usize> {
     pub definition: Definition,
 }
 
-/// A typed handle for a histogram. It has a type of its own, so that a plain value cannot be pushed to it.
+/// A typed handle for a histogram. It has a type of its own, so that a plain value cannot be pushed
+/// to it.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct HistogramFamily<const N: usize> {
@@ -147,7 +158,10 @@ impl<const N: usize> Family<N> {
     #[doc(hidden)]
     #[must_use]
     pub const fn new(definition: Definition) -> Self {
-        assert!(definition.labels.len() == N, "the handle's number of labels is not the table's");
+        assert!(
+            definition.labels.len() == N,
+            "the handle's number of labels is not the table's"
+        );
         Self { definition }
     }
 }
@@ -156,12 +170,16 @@ impl<const N: usize> HistogramFamily<N> {
     #[doc(hidden)]
     #[must_use]
     pub const fn new(definition: Definition) -> Self {
-        assert!(definition.labels.len() == N, "the handle's number of labels is not the table's");
+        assert!(
+            definition.labels.len() == N,
+            "the handle's number of labels is not the table's"
+        );
         Self { definition }
     }
 }
 
-/// Declares the family table of a role: one `pub static` handle per row and `pub static TABLE` over all of them.
+/// Declares the family table of a role: one `pub static` handle per row and `pub static TABLE` over
+/// all of them.
 ///
 /// ```
 /// gjallarhorn_metrics::families! {
@@ -175,7 +193,8 @@ impl<const N: usize> HistogramFamily<N> {
 /// assert_eq!(TABLE.len(), 3);
 /// assert_eq!(POOL_SIZE.definition.help, "Size of the pool, as the pool itself counts it.");
 /// ```
-/// The doc comment is the HELP text. `gauge` and `counter` make a [`Family`], `histogram` a [`HistogramFamily`].
+/// The doc comment is the HELP text. `gauge` and `counter` make a [`Family`], `histogram` a
+/// [`HistogramFamily`].
 #[macro_export]
 macro_rules! families {
     ($(
@@ -210,8 +229,8 @@ macro_rules! families {
     (@allowed $allowed:expr) => { $crate::Allowed::OneOf($allowed) };
 }
 
-/// Declares a closed set of label values: an enum, the text of each value, and the list of all texts. Rules and dashboards use
-/// the texts, which are written in lower case with underscores.
+/// Declares a closed set of label values: an enum, the text of each value, and the list of all
+/// texts. Rules and dashboards use the texts, which are written in lower case with underscores.
 ///
 /// ```
 /// gjallarhorn_metrics::label_values! {

@@ -2,7 +2,8 @@
 //!
 //! Observations are counted elsewhere, in the router by the crate `prometheus`.
 
-/// A histogram with one set of labels. `buckets` are `(upper bound, number of observations ≤ the bound)`.
+/// A histogram with one set of labels. `buckets` are `(upper bound, number of observations ≤ the
+/// bound)`.
 ///
 /// The bucket `+Inf` may be omitted, because it is `count`.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -16,15 +17,22 @@ pub struct Cumulative<'a> {
 }
 
 impl Cumulative<'_> {
-    /// The finite buckets; `None` if the histogram is invalid: a bound that is NaN or does not increase, a count that decreases
-    /// or exceeds the total, or a bucket `+Inf` that differs from the total.
+    /// The finite buckets; `None` if the histogram is invalid: a bound that is NaN or does not
+    /// increase, a count that decreases or exceeds the total, or a bucket `+Inf` that differs from
+    /// the total.
     pub(crate) fn finite(&self) -> Option<&[(f64, u64)]> {
         let finite = match self.buckets.split_last() {
-            Some((&(bound, count), rest)) if bound == f64::INFINITY => (count == self.count).then_some(rest)?,
+            Some((&(bound, count), rest)) if bound == f64::INFINITY => {
+                (count == self.count).then_some(rest)?
+            }
             _ => self.buckets,
         };
-        let rises = finite.windows(2).all(|pair| matches!(pair, [(a, m), (b, n)] if a < b && m <= n));
-        let bounded = finite.iter().all(|&(bound, count)| bound.is_finite() && count <= self.count);
+        let rises = finite
+            .windows(2)
+            .all(|pair| matches!(pair, [(a, m), (b, n)] if a < b && m <= n));
+        let bounded = finite
+            .iter()
+            .all(|&(bound, count)| bound.is_finite() && count <= self.count);
         (rises && bounded).then_some(finite)
     }
 }
@@ -34,7 +42,13 @@ mod tests {
     use super::*;
 
     fn finite(buckets: &[(f64, u64)]) -> Option<usize> {
-        Cumulative { buckets, sum: 1.0, count: 5 }.finite().map(<[_]>::len)
+        Cumulative {
+            buckets,
+            sum: 1.0,
+            count: 5,
+        }
+        .finite()
+        .map(<[_]>::len)
     }
 
     #[test]

@@ -1,8 +1,9 @@
 //! Typed metric families, snapshots and the text exposition format.
 //!
-//! Start at [`family`]: a role declares the table of its metrics with [`families!`], with name, help, type, unit and labels. It
-//! fills a [`Snapshot`] with samples; a wrong number of labels does not compile. [`encode()`] writes snapshots as a page for
-//! Prometheus. [`lint`] checks a table against the naming conventions, and [`parse`] reads a page strictly, for tests.
+//! Start at [`family`]: a role declares the table of its metrics with [`families!`], with name,
+//! help, type, unit and labels. It fills a [`Snapshot`] with samples; a wrong number of labels does
+//! not compile. [`encode()`] writes snapshots as a page for Prometheus. [`lint`] checks a table
+//! against the naming conventions, and [`parse`] reads a page strictly, for tests.
 //!
 //! This crate uses no files, clocks, sockets or environment variables.
 

@@ -1,8 +1,8 @@
 //! Parses a page of the text format 0.0.4, strictly.
 //!
-//! Only the output of [`encode`](crate::encode()) is accepted: HELP and TYPE before the samples of each family, all samples of
-//! a family together, no duplicate series, no comments, no timestamps, and consistent histograms. Tests read pages with it, to
-//! find mistakes before Prometheus does.
+//! Only the output of [`encode`](crate::encode()) is accepted: HELP and TYPE before the samples of
+//! each family, all samples of a family together, no duplicate series, no comments, no timestamps,
+//! and consistent histograms. Tests read pages with it, to find mistakes before Prometheus does.
 
 mod cursor;
 
@@ -101,13 +101,19 @@ impl Page {
     pub fn read(text: &str) -> Result<Page, Malformed> {
         let mut reader = Reader::default();
         for (number, line) in text.split_inclusive('\n').enumerate() {
-            let at =
-                |problem| Malformed { line: number + 1, problem, text: line.trim_end().chars().take(200).collect() };
+            let at = |problem| Malformed {
+                line: number + 1,
+                problem,
+                text: line.trim_end().chars().take(200).collect(),
+            };
             let whole = line.strip_suffix('\n').ok_or_else(|| at(Problem::Cut))?;
             reader.line(whole).map_err(at)?;
         }
-        let end =
-            |problem| Malformed { line: text.lines().count(), problem, text: String::from("the end of the page") };
+        let end = |problem| Malformed {
+            line: text.lines().count(),
+            problem,
+            text: String::from("the end of the page"),
+        };
         reader.finish().map_err(end)
     }
 
@@ -117,8 +123,8 @@ impl Page {
         self.families.iter().find(|family| family.name == name)
     }
 
-    /// The value of the one sample that has this name and, among its labels, all of `labels`; `None` if there is no
-    /// such sample or more than one.
+    /// The value of the one sample that has this name and, among its labels, all of `labels`;
+    /// `None` if there is no such sample or more than one.
     #[must_use]
     pub fn value(&self, name: &str, labels: &[(&str, &str)]) -> Option<Value> {
         let mut found = self.samples(name, labels);
@@ -127,10 +133,17 @@ impl Page {
     }
 
     /// All samples of a name that have all of `labels`.
-    pub fn samples<'a>(&'a self, name: &'a str, labels: &'a [(&'a str, &'a str)]) -> impl Iterator<Item = &'a Sample> {
+    pub fn samples<'a>(
+        &'a self,
+        name: &'a str,
+        labels: &'a [(&'a str, &'a str)],
+    ) -> impl Iterator<Item = &'a Sample> {
         let samples = self.families.iter().flat_map(|family| &family.samples);
         samples.filter(move |sample| {
-            sample.name == name && labels.iter().all(|&(label, value)| sample.label(label) == Some(value))
+            sample.name == name
+                && labels
+                    .iter()
+                    .all(|&(label, value)| sample.label(label) == Some(value))
         })
     }
 }
@@ -139,7 +152,10 @@ impl Sample {
     /// The value of a label.
     #[must_use]
     pub fn label(&self, name: &str) -> Option<&str> {
-        self.labels.iter().find(|(label, _)| label == name).map(|(_, value)| value.as_str())
+        self.labels
+            .iter()
+            .find(|(label, _)| label == name)
+            .map(|(_, value)| value.as_str())
     }
 }
 
@@ -178,21 +194,40 @@ impl Reader {
 
     fn kind(&mut self, rest: &str) -> Result<(), Problem> {
         let (name, help) = self.help.take().ok_or(Problem::Order)?;
-        let word = rest.strip_prefix(&name).and_then(|rest| rest.strip_prefix(' ')).ok_or(Problem::Order)?;
-        let kind = Kind::ALL.into_iter().find(|kind| kind.word() == word).ok_or(Problem::Syntax)?;
-        self.page.families.push(ReadFamily { name, help, kind, samples: Vec::new() });
+        let word = rest
+            .strip_prefix(&name)
+            .and_then(|rest| rest.strip_prefix(' '))
+            .ok_or(Problem::Order)?;
+        let kind = Kind::ALL
+            .into_iter()
+            .find(|kind| kind.word() == word)
+            .ok_or(Problem::Syntax)?;
+        self.page.families.push(ReadFamily {
+            name,
+            help,
+            kind,
+            samples: Vec::new(),
+        });
         Ok(())
     }
 
     fn sample(&mut self, line: &str) -> Result<(), Problem> {
         let sample = read_sample(line)?;
-        let family = self.page.families.last_mut().filter(|_| self.help.is_none()).ok_or(Problem::Order)?;
+        let family = self
+            .page
+            .families
+            .last_mut()
+            .filter(|_| self.help.is_none())
+            .ok_or(Problem::Order)?;
         if !family.owns(&sample.name) {
             return Err(Problem::Stray);
         }
         let mut labels = sample.labels.clone();
         labels.sort_unstable();
-        if labels.windows(2).any(|pair| matches!(pair, [(a, _), (b, _)] if a == b)) {
+        if labels
+            .windows(2)
+            .any(|pair| matches!(pair, [(a, _), (b, _)] if a == b))
+        {
             return Err(Problem::LabelTwice);
         }
         if !self.series.insert((sample.name.clone(), labels)) {
@@ -234,7 +269,11 @@ fn read_sample(line: &str) -> Result<Sample, Problem> {
     let labels = cursor.labels()?;
     let text = cursor.rest().strip_prefix(' ').ok_or(Problem::Syntax)?;
     let value = Value::parse(text).ok_or(Problem::Value)?;
-    Ok(Sample { name: String::from(name), labels, value })
+    Ok(Sample {
+        name: String::from(name),
+        labels,
+        value,
+    })
 }
 
 /// The samples of one histogram.
@@ -245,18 +284,28 @@ struct Parts {
     count: Option<u64>,
 }
 
-/// For every set of labels, the buckets must increase and end with `+Inf`, and there must be a sum and a matching count.
+/// For every set of labels, the buckets must increase and end with `+Inf`, and there must be a sum
+/// and a matching count.
 fn check(family: &ReadFamily) -> Result<(), Problem> {
     let mut histograms: BTreeMap<Vec<(&str, &str)>, Parts> = BTreeMap::new();
     for sample in &family.samples {
         let parts = histograms.entry(labels_without_bound(sample)).or_default();
-        parts.take(sample, family.name.len()).ok_or(Problem::Histogram)?;
+        parts
+            .take(sample, family.name.len())
+            .ok_or(Problem::Histogram)?;
     }
-    histograms.values().all(Parts::are_consistent).then_some(()).ok_or(Problem::Histogram)
+    histograms
+        .values()
+        .all(Parts::are_consistent)
+        .then_some(())
+        .ok_or(Problem::Histogram)
 }
 
 fn labels_without_bound(sample: &Sample) -> Vec<(&str, &str)> {
-    let labels = sample.labels.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    let labels = sample
+        .labels
+        .iter()
+        .map(|(name, value)| (name.as_str(), value.as_str()));
     let mut labels: Vec<_> = labels.filter(|(name, _)| *name != "le").collect();
     labels.sort_unstable();
     labels
@@ -265,7 +314,10 @@ fn labels_without_bound(sample: &Sample) -> Vec<(&str, &str)> {
 impl Parts {
     fn take(&mut self, sample: &Sample, family: usize) -> Option<()> {
         match sample.name.get(family..) {
-            Some("_bucket") => self.buckets.push((Value::parse(sample.label("le")?)?.as_f64(), whole(sample.value)?)),
+            Some("_bucket") => self.buckets.push((
+                Value::parse(sample.label("le")?)?.as_f64(),
+                whole(sample.value)?,
+            )),
             Some("_count") => self.count = Some(whole(sample.value)?),
             _ => self.sum = true,
         }
@@ -273,9 +325,15 @@ impl Parts {
     }
 
     fn are_consistent(&self) -> bool {
-        let rises = self.buckets.windows(2).all(|pair| matches!(pair, [(a, m), (b, n)] if a < b && m <= n));
+        let rises = self
+            .buckets
+            .windows(2)
+            .all(|pair| matches!(pair, [(a, m), (b, n)] if a < b && m <= n));
         let last = self.buckets.last();
-        rises && self.sum && last.is_some_and(|&(bound, count)| bound == f64::INFINITY && Some(count) == self.count)
+        rises
+            && self.sum
+            && last
+                .is_some_and(|&(bound, count)| bound == f64::INFINITY && Some(count) == self.count)
     }
 }
 

@@ -1,4 +1,5 @@
-//! A set of samples. They are formatted once, when the snapshot is made, and copied at every scrape.
+//! A set of samples. They are formatted once, when the snapshot is made, and copied at every
+//! scrape.
 
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher as _, Hasher as _};
@@ -10,7 +11,8 @@ use crate::family::{Allowed, Definition, Family, HistogramFamily};
 use crate::histogram::Cumulative;
 use crate::value::Value;
 
-/// The capacity of the lines of a new family. Growing them copies them, which is expensive with musl.
+/// The capacity of the lines of a new family. Growing them copies them, which is expensive with
+/// musl.
 const FAMILY_BYTES: usize = 1024;
 
 /// Formatted samples that were read together. Immutable; newer samples are a new snapshot.
@@ -23,7 +25,8 @@ pub struct Snapshot {
     over_limit: BTreeMap<&'static str, usize>,
 }
 
-/// Number of dropped samples by reason. Either there is a bug, or the machine has more than the limit.
+/// Number of dropped samples by reason. Either there is a bug, or the machine has more than the
+/// limit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Drops {
     /// Over the limit of series.
@@ -38,7 +41,10 @@ impl Snapshot {
     /// An empty builder for at most `limit` series. Further samples are dropped and counted.
     #[must_use]
     pub fn builder(limit: usize) -> SnapshotBuilder {
-        SnapshotBuilder { limit, ..SnapshotBuilder::default() }
+        SnapshotBuilder {
+            limit,
+            ..SnapshotBuilder::default()
+        }
     }
 
     /// Number of series.
@@ -61,13 +67,18 @@ impl Snapshot {
 
     /// The families with samples over the limit of series, and their number.
     pub fn over_limit(&self) -> impl Iterator<Item = (&'static str, usize)> {
-        self.over_limit.iter().map(|(family, count)| (*family, *count))
+        self.over_limit
+            .iter()
+            .map(|(family, count)| (*family, *count))
     }
 
     /// The formatted lines of a family; empty if it has no samples.
     #[must_use]
     pub fn lines(&self, definition: &Definition) -> &str {
-        let found = self.families.iter().find(|(name, _)| *name == definition.name);
+        let found = self
+            .families
+            .iter()
+            .find(|(name, _)| *name == definition.name);
         found.map(|(_, lines)| lines.as_str()).unwrap_or_default()
     }
 }
@@ -76,7 +87,8 @@ impl Snapshot {
 #[derive(Debug, Default)]
 pub struct SnapshotBuilder {
     families: Vec<(&'static str, String)>,
-    /// A hash of the name and labels of every series so far. Two series with the same 64 bits are less likely than a bad memory.
+    /// A hash of the name and labels of every series so far. Two series with the same 64 bits are
+    /// less likely than a bad memory.
     seen: HashSet<u64>,
     hasher: RandomState,
     series: usize,
@@ -106,10 +118,21 @@ impl SnapshotBuilder {
     /// let mut samples = gjallarhorn_metrics::Snapshot::builder(10);
     /// samples.push(&ANSWER, [], 1.5);
     /// ```
-    pub fn push<const N: usize>(&mut self, family: &Family<N>, labels: [&str; N], value: impl Into<Value>) {
+    pub fn push<const N: usize>(
+        &mut self,
+        family: &Family<N>,
+        labels: [&str; N],
+        value: impl Into<Value>,
+    ) {
         let definition = &family.definition;
         if self.admits(definition, &labels, 1) {
-            write_line(self.family(definition), definition, "", pairs(definition, &labels), value.into());
+            write_line(
+                self.family(definition),
+                definition,
+                "",
+                pairs(definition, &labels),
+                value.into(),
+            );
         }
     }
 
@@ -125,12 +148,18 @@ impl SnapshotBuilder {
         }
     }
 
-    /// Adds a state: one sample for every value that the **last** label allows, 1 for `current` and 0 for the others. `labels`
-    /// has the values of the other labels; its last element is overwritten.
+    /// Adds a state: one sample for every value that the **last** label allows, 1 for `current` and
+    /// 0 for the others. `labels` has the values of the other labels; its last element is
+    /// overwritten.
     ///
-    /// If `current` is not in the table, all samples are dropped. With only zeros, an alert on `state!="online"` would never
-    /// fire.
-    pub fn push_states<const N: usize>(&mut self, family: &Family<N>, mut labels: [&str; N], current: &str) {
+    /// If `current` is not in the table, all samples are dropped. With only zeros, an alert on
+    /// `state!="online"` would never fire.
+    pub fn push_states<const N: usize>(
+        &mut self,
+        family: &Family<N>,
+        mut labels: [&str; N],
+        current: &str,
+    ) {
         let words = match family.definition.labels.last().map(|label| label.allowed) {
             Some(Allowed::OneOf(words)) if words.contains(&current) => words,
             _ => {
@@ -144,8 +173,8 @@ impl SnapshotBuilder {
         }
     }
 
-    /// Adds a histogram: its buckets, the bucket `+Inf`, sum and count. If one of these is invalid, the whole histogram is
-    /// dropped.
+    /// Adds a histogram: its buckets, the bucket `+Inf`, sum and count. If one of these is invalid,
+    /// the whole histogram is dropped.
     pub fn push_histogram<const N: usize>(
         &mut self,
         family: &HistogramFamily<N>,
@@ -161,17 +190,34 @@ impl SnapshotBuilder {
             return;
         }
         let lines = self.family(definition);
-        for (bound, count) in buckets.iter().copied().chain([(f64::INFINITY, histogram.count)]) {
+        for (bound, count) in buckets
+            .iter()
+            .copied()
+            .chain([(f64::INFINITY, histogram.count)])
+        {
             let bound = Value::from(bound).to_string();
             let labels = pairs(definition, &labels).chain([("le", bound.as_str())]);
             write_line(lines, definition, "_bucket", labels, count.into());
         }
-        write_line(lines, definition, "_sum", pairs(definition, &labels), histogram.sum.into());
-        write_line(lines, definition, "_count", pairs(definition, &labels), histogram.count.into());
+        write_line(
+            lines,
+            definition,
+            "_sum",
+            pairs(definition, &labels),
+            histogram.sum.into(),
+        );
+        write_line(
+            lines,
+            definition,
+            "_count",
+            pairs(definition, &labels),
+            histogram.count.into(),
+        );
     }
 
-    /// Adds the samples of `push` together or not at all: they count as over the limit unless there is room for `most` series,
-    /// and so do all later ones. Returns whether none of them was over the limit.
+    /// Adds the samples of `push` together or not at all: they count as over the limit unless there
+    /// is room for `most` series, and so do all later ones. Returns whether none of them was over
+    /// the limit.
     pub fn together(&mut self, most: usize, push: impl FnOnce(&mut SnapshotBuilder)) -> bool {
         if self.series + most > self.limit {
             self.limit = self.series;
@@ -185,14 +231,27 @@ impl SnapshotBuilder {
     #[must_use]
     pub fn finish(self) -> Snapshot {
         let mut families = self.families;
-        let oversized = families.iter_mut().filter(|(_, lines)| lines.capacity() > 2 * lines.len());
+        let oversized = families
+            .iter_mut()
+            .filter(|(_, lines)| lines.capacity() > 2 * lines.len());
         oversized.for_each(|(_, lines)| lines.shrink_to_fit());
-        Snapshot { families, series: self.series, drops: self.drops, over_limit: self.over_limit }
+        Snapshot {
+            families,
+            series: self.series,
+            drops: self.drops,
+            over_limit: self.over_limit,
+        }
     }
 
-    /// Whether a sample with these labels and `more` series can be added. Counts the series, or the dropped sample.
+    /// Whether a sample with these labels and `more` series can be added. Counts the series, or the
+    /// dropped sample.
     fn admits(&mut self, definition: &Definition, labels: &[&str], more: usize) -> bool {
-        if !definition.labels.iter().zip(labels).all(|(label, value)| label.allowed.allows(value)) {
+        if !definition
+            .labels
+            .iter()
+            .zip(labels)
+            .all(|(label, value)| label.allowed.allows(value))
+        {
             self.drops.outside_table += 1;
         } else if self.series + more > self.limit {
             self.drops.over_limit += 1;
@@ -206,7 +265,8 @@ impl SnapshotBuilder {
         false
     }
 
-    /// Includes the length of each label. Without it, foldhash often gives `["\0", ""]` and `["", "\0"]` the same hash.
+    /// Includes the length of each label. Without it, foldhash often gives `["\0", ""]` and
+    /// `["", "\0"]` the same hash.
     fn series_hash(&self, definition: &Definition, labels: &[&str]) -> u64 {
         let mut hasher = self.hasher.build_hasher();
         hasher.write(definition.name.as_bytes());
@@ -219,9 +279,13 @@ impl SnapshotBuilder {
 
     /// The formatted lines of a family.
     fn family(&mut self, definition: &Definition) -> &mut String {
-        let known = self.families.iter().position(|(name, _)| *name == definition.name);
+        let known = self
+            .families
+            .iter()
+            .position(|(name, _)| *name == definition.name);
         let at = known.unwrap_or_else(|| {
-            self.families.push((definition.name, String::with_capacity(FAMILY_BYTES)));
+            self.families
+                .push((definition.name, String::with_capacity(FAMILY_BYTES)));
             self.families.len() - 1
         });
         &mut self.families[at].1
@@ -229,8 +293,15 @@ impl SnapshotBuilder {
 }
 
 /// Label names with their values.
-fn pairs<'a>(definition: &'a Definition, values: &'a [&'a str]) -> impl Iterator<Item = (&'a str, &'a str)> {
-    definition.labels.iter().map(|label| label.name).zip(values.iter().copied())
+fn pairs<'a>(
+    definition: &'a Definition,
+    values: &'a [&'a str],
+) -> impl Iterator<Item = (&'a str, &'a str)> {
+    definition
+        .labels
+        .iter()
+        .map(|label| label.name)
+        .zip(values.iter().copied())
 }
 
 /// Writes the line of one sample. `suffix` is appended to the name of a histogram.
@@ -264,13 +335,18 @@ fn write_labels<'a>(out: &mut String, labels: impl Iterator<Item = (&'a str, &'a
     }
 }
 
-/// Copies `text` with a backslash before each of `special`, which are ASCII; a line feed becomes `\n`.
+/// Copies `text` with a backslash before each of `special`, which are ASCII; a line feed becomes
+/// `\n`.
 fn escape<const N: usize>(out: &mut String, mut text: &str, special: [u8; N]) {
     while let Some(at) = text.bytes().position(|byte| special.contains(&byte)) {
         let (before, rest) = text.split_at(at);
         out.push_str(before);
         out.push('\\');
-        out.push_str(if rest.starts_with('\n') { "n" } else { &rest[..1] });
+        out.push_str(if rest.starts_with('\n') {
+            "n"
+        } else {
+            &rest[..1]
+        });
         text = &rest[1..];
     }
     out.push_str(text);

@@ -3,21 +3,26 @@
 use std::fmt::{self, Write as _};
 use std::time::Duration;
 
-/// The value of a sample. Integers are not converted to floats, so that values above 2^53 are written exactly.
+/// The value of a sample. Integers are not converted to floats, so that values above 2^53 are
+/// written exactly.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Value {
     /// An unsigned integer, written exactly.
     Integer(u64),
     /// A signed integer, written exactly.
     Signed(i64),
-    /// A float, written in the shortest form that is parsed as the same value; NaN and infinities as in Prometheus.
+    /// A float, written in the shortest form that is parsed as the same value; NaN and infinities
+    /// as in Prometheus.
     Float(f64),
 }
 
 impl Value {
     /// The value as Prometheus stores it: integers above 2^53 are rounded to the nearest float.
     #[must_use]
-    #[expect(clippy::cast_precision_loss, reason = "the store keeps floats; the exact value is in the text")]
+    #[expect(
+        clippy::cast_precision_loss,
+        reason = "the store keeps floats; the exact value is in the text"
+    )]
     pub fn as_f64(self) -> f64 {
         match self {
             Value::Integer(value) => value as f64,
@@ -26,7 +31,8 @@ impl Value {
         }
     }
 
-    /// Parses a value as this crate writes it; `None` for other formats (`inf`, `0x1p3`, `1_000`, an empty text).
+    /// Parses a value as this crate writes it; `None` for other formats (`inf`, `0x1p3`, `1_000`,
+    /// an empty text).
     #[must_use]
     pub fn parse(text: &str) -> Option<Value> {
         match text {
@@ -35,10 +41,16 @@ impl Value {
             "-Inf" => return Some(Value::Float(f64::NEG_INFINITY)),
             _ => {}
         }
-        if !text.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'-' | b'.' | b'e')) {
+        if !text
+            .bytes()
+            .all(|byte| byte.is_ascii_digit() || matches!(byte, b'-' | b'.' | b'e'))
+        {
             return None;
         }
-        let exact = text.parse().map(Value::Integer).or_else(|_| text.parse().map(Value::Signed));
+        let exact = text
+            .parse()
+            .map(Value::Integer)
+            .or_else(|_| text.parse().map(Value::Signed));
         match exact {
             // Minus zero is a float.
             Ok(Value::Signed(0)) | Err(_) => text.parse().ok().map(Value::Float),
@@ -46,8 +58,8 @@ impl Value {
         }
     }
 
-    /// Appends the value as in [`Display`](fmt::Display). Most values are 0 or 1, which are ten times faster to write without
-    /// formatting.
+    /// Appends the value as in [`Display`](fmt::Display). Most values are 0 or 1, which are ten
+    /// times faster to write without formatting.
     pub(crate) fn write(self, out: &mut String) {
         match self {
             Value::Integer(0) => out.push('0'),
@@ -64,7 +76,9 @@ impl fmt::Display for Value {
             Value::Integer(value) => write!(out, "{value}"),
             Value::Signed(value) => write!(out, "{value}"),
             Value::Float(value) if value.is_nan() => out.write_str("NaN"),
-            Value::Float(value) if value.is_infinite() => out.write_str(if value > 0.0 { "+Inf" } else { "-Inf" }),
+            Value::Float(value) if value.is_infinite() => {
+                out.write_str(if value > 0.0 { "+Inf" } else { "-Inf" })
+            }
             Value::Float(value) if reads_well_as_decimal(value) => write!(out, "{value}"),
             Value::Float(value) => write!(out, "{value:e}"),
         }
@@ -145,7 +159,10 @@ mod tests {
 
     #[test]
     fn only_our_own_spelling_is_read_back() {
-        for text in ["", " 1", "1 ", "inf", "nan", "Inf", "0x10", "1_000", "1e", "--1", "+1", "1E5", "e", "."] {
+        for text in [
+            "", " 1", "1 ", "inf", "nan", "Inf", "0x10", "1_000", "1e", "--1", "+1", "1E5", "e",
+            ".",
+        ] {
             assert_eq!(Value::parse(text), None, "{text:?}");
         }
         assert!(matches!(Value::parse("-0"), Some(Value::Float(zero)) if zero.is_sign_negative()));

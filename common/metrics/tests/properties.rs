@@ -17,11 +17,25 @@ families! {
 
 /// Any text: short ones that meet often, and whatever Unicode has.
 fn label() -> impl Strategy<Value = String> {
-    prop_oneof![r#"[ab\\"\n\r\t\u{0} {},=]{0,3}"#, any::<String>(), Just(String::from("\u{202e}\u{feff}"))]
+    prop_oneof![
+        r#"[ab\\"\n\r\t\u{0} {},=]{0,3}"#,
+        any::<String>(),
+        Just(String::from("\u{202e}\u{feff}"))
+    ]
 }
 
 fn value() -> impl Strategy<Value = Value> {
-    let special = [f64::NAN, f64::INFINITY, f64::NEG_INFINITY, -0.0, f64::MIN_POSITIVE, 5e-324, f64::MAX, 1e16, 1e-5];
+    let special = [
+        f64::NAN,
+        f64::INFINITY,
+        f64::NEG_INFINITY,
+        -0.0,
+        f64::MIN_POSITIVE,
+        5e-324,
+        f64::MAX,
+        1e16,
+        1e-5,
+    ];
     prop_oneof![
         any::<u64>().prop_map(Value::Integer),
         (1_u64 << 53..).prop_map(Value::Integer),
@@ -34,12 +48,21 @@ fn value() -> impl Strategy<Value = Value> {
 
 /// (family, labels, value) and in which of three snapshots.
 fn samples() -> impl Strategy<Value = Vec<(bool, String, String, Value, usize)>> {
-    proptest::collection::vec((any::<bool>(), label(), label(), value(), 0..3_usize), 0..40)
+    proptest::collection::vec(
+        (any::<bool>(), label(), label(), value(), 0..3_usize),
+        0..40,
+    )
 }
 
 /// Integers are compared exactly; a float by its bits, NaN with NaN.
 fn same(written: Value, read: Value) -> bool {
-    let bits = |value: Value| if value.as_f64().is_nan() { u64::MAX } else { value.as_f64().to_bits() };
+    let bits = |value: Value| {
+        if value.as_f64().is_nan() {
+            u64::MAX
+        } else {
+            value.as_f64().to_bits()
+        }
+    };
     match written {
         Value::Float(_) => bits(written) == bits(read),
         whole => whole.to_string() == read.to_string(),
@@ -49,7 +72,10 @@ fn same(written: Value, read: Value) -> bool {
 fn rising() -> impl Strategy<Value = Vec<(f64, u64)>> {
     proptest::collection::vec((any::<u32>(), 0..1000_u64), 0..12).prop_map(|steps| {
         let mut total = 0;
-        let mut buckets: Vec<(f64, u64)> = steps.into_iter().map(|(bound, _)| (f64::from(bound) / 7.0, 0)).collect();
+        let mut buckets: Vec<(f64, u64)> = steps
+            .into_iter()
+            .map(|(bound, _)| (f64::from(bound) / 7.0, 0))
+            .collect();
         buckets.sort_by(|a, b| a.0.total_cmp(&b.0));
         buckets.dedup_by(|a, b| a.0.to_bits() == b.0.to_bits());
         for (number, bucket) in buckets.iter_mut().enumerate() {
@@ -63,7 +89,9 @@ fn rising() -> impl Strategy<Value = Vec<(f64, u64)>> {
 /// Each builder has another seed for its hash, and a weak hash loses a series only with some seeds.
 #[test]
 fn labels_that_differ_only_in_length_are_different_series() {
-    let labels: Vec<String> = (0..18).flat_map(|length| ["\0".repeat(length), "1".repeat(length + 1)]).collect();
+    let labels: Vec<String> = (0..18)
+        .flat_map(|length| ["\0".repeat(length), "1".repeat(length + 1)])
+        .collect();
     for _ in 0..20 {
         let mut samples = Snapshot::builder(labels.len().pow(2));
         for one in &labels {

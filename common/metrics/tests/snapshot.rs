@@ -20,8 +20,18 @@ fn drops(fill: impl Fn(&mut SnapshotBuilder)) -> (Drops, String) {
     let mut page = String::new();
     encode(TABLE, &[&snapshot], &mut page);
     let read = Page::read(&page).unwrap();
-    assert_eq!(read.families.iter().map(|family| family.samples.len()).sum::<usize>(), snapshot.series());
-    let Drops { over_limit, outside_table, twice } = snapshot.drops();
+    assert_eq!(
+        read.families
+            .iter()
+            .map(|family| family.samples.len())
+            .sum::<usize>(),
+        snapshot.series()
+    );
+    let Drops {
+        over_limit,
+        outside_table,
+        twice,
+    } = snapshot.drops();
     assert_eq!(snapshot.dropped(), over_limit + outside_table + twice);
     (snapshot.drops(), page)
 }
@@ -38,7 +48,13 @@ fn the_first_of_two_equal_series_stays() {
         samples.push(&SIZE, ["tank"], 1_u64);
         samples.push(&SIZE, ["tank"], 2_u64);
     });
-    assert_eq!(drops, Drops { twice: 1, ..Drops::default() });
+    assert_eq!(
+        drops,
+        Drops {
+            twice: 1,
+            ..Drops::default()
+        }
+    );
     assert!(page.ends_with("zfs_pool_size_bytes{pool=\"tank\"} 1\n"));
 }
 
@@ -49,33 +65,64 @@ fn more_than_the_limit_is_counted() {
             samples.push(&SIZE, [&number.to_string()], 1_u64);
         }
     });
-    assert_eq!(drops, Drops { over_limit: 2, ..Drops::default() });
+    assert_eq!(
+        drops,
+        Drops {
+            over_limit: 2,
+            ..Drops::default()
+        }
+    );
     assert_eq!(page.lines().count(), 2 + 8);
 }
 
 #[test]
 fn a_word_outside_the_table_is_refused() {
     let (drops, _) = drops(|samples| samples.push(&STATE, ["tank", "dancing"], 1_u64));
-    assert_eq!(drops, Drops { outside_table: 1, ..Drops::default() });
+    assert_eq!(
+        drops,
+        Drops {
+            outside_table: 1,
+            ..Drops::default()
+        }
+    );
 }
 
 #[test]
 fn a_state_set_has_one_one() {
     let (_, page) = drops(|samples| samples.push_states(&STATE, ["tank", ""], "degraded"));
     let page = Page::read(&page).unwrap();
-    assert_eq!(page.value("zfs_pool_state", &[("state", "degraded")]), Some(Value::Integer(1)));
-    assert_eq!(page.value("zfs_pool_state", &[("state", "online")]), Some(Value::Integer(0)));
+    assert_eq!(
+        page.value("zfs_pool_state", &[("state", "degraded")]),
+        Some(Value::Integer(1))
+    );
+    assert_eq!(
+        page.value("zfs_pool_state", &[("state", "online")]),
+        Some(Value::Integer(0))
+    );
 }
 
 #[test]
 fn an_unknown_state_is_not_a_set_of_zeros() {
     let (drops, page) = drops(|samples| samples.push_states(&STATE, ["tank", ""], "dancing"));
-    assert_eq!((drops, page.as_str()), (Drops { outside_table: 1, ..Drops::default() }, ""));
+    assert_eq!(
+        (drops, page.as_str()),
+        (
+            Drops {
+                outside_table: 1,
+                ..Drops::default()
+            },
+            ""
+        )
+    );
 }
 
 #[test]
 fn a_histogram_comes_whole() {
-    let answers = Cumulative { buckets: &[(0.1, 1), (0.5, 4)], sum: 1.25, count: 5 };
+    let answers = Cumulative {
+        buckets: &[(0.1, 1), (0.5, 4)],
+        sum: 1.25,
+        count: 5,
+    };
     let (drops, page) = drops(|samples| samples.push_histogram(&ANSWER, ["mail"], &answers));
     assert_eq!(drops, Drops::default());
     assert_eq!(
@@ -94,9 +141,21 @@ answer_duration_seconds_count{target=\"mail\"} 5
 
 #[test]
 fn a_histogram_comes_whole_or_not_at_all() {
-    let one = Cumulative { buckets: &[], sum: 1.0, count: 1 };
-    let other = Cumulative { buckets: &[(0.1, 1)], sum: 1.0, count: 1 };
-    let broken = Cumulative { buckets: &[(0.1, 2)], sum: 1.0, count: 1 };
+    let one = Cumulative {
+        buckets: &[],
+        sum: 1.0,
+        count: 1,
+    };
+    let other = Cumulative {
+        buckets: &[(0.1, 1)],
+        sum: 1.0,
+        count: 1,
+    };
+    let broken = Cumulative {
+        buckets: &[(0.1, 2)],
+        sum: 1.0,
+        count: 1,
+    };
     let (found, page) = drops(|samples| {
         samples.push_histogram(&ANSWER, ["mail"], &one);
         samples.push_histogram(&ANSWER, ["mail"], &other);
@@ -104,7 +163,14 @@ fn a_histogram_comes_whole_or_not_at_all() {
         samples.push_histogram(&ANSWER, ["page"], &other);
         samples.push_histogram(&ANSWER, ["late"], &other);
     });
-    assert_eq!(found, Drops { over_limit: 1, outside_table: 1, twice: 1 });
+    assert_eq!(
+        found,
+        Drops {
+            over_limit: 1,
+            outside_table: 1,
+            twice: 1
+        }
+    );
     assert_eq!(page.lines().count(), 2 + 3 + 4, "{page}");
 }
 
@@ -121,8 +187,17 @@ fn snapshots_of_one_family_are_contiguous_and_never_twice() {
     };
     let (one, other) = (take(&[("tank", 1)]), take(&[("backup", 2), ("tank", 3)]));
     let mut page = String::new();
-    assert_eq!(encode(TABLE, &[&one, &Snapshot::default(), &other], &mut page), 3);
+    assert_eq!(
+        encode(TABLE, &[&one, &Snapshot::default(), &other], &mut page),
+        3
+    );
     let read = Page::read(&page).unwrap();
-    assert_eq!(read.value("zfs_pool_size_bytes", &[("pool", "tank")]), Some(Value::Integer(1)));
-    assert_eq!(read.value("zfs_pool_size_bytes", &[("pool", "backup")]), Some(Value::Integer(2)));
+    assert_eq!(
+        read.value("zfs_pool_size_bytes", &[("pool", "tank")]),
+        Some(Value::Integer(1))
+    );
+    assert_eq!(
+        read.value("zfs_pool_size_bytes", &[("pool", "backup")]),
+        Some(Value::Integer(2))
+    );
 }

@@ -32,11 +32,18 @@ impl Destination {
     /// # Errors
     /// A file cannot be written, or exists with another content.
     pub fn write_rules(&self) -> Result<String> {
-        let link = format!("runbook_url: {}/", self.router_url.as_deref().unwrap_or_default());
+        let link = format!(
+            "runbook_url: {}/",
+            self.router_url.as_deref().unwrap_or_default()
+        );
         let mut files = Vec::new();
         for (set, name, text) in packed::rule_files() {
             // As in the Debian package, only the other sets have a directory of their own.
-            let path = if set == "essential" { format!("{name}.yaml") } else { format!("{set}/{name}.yaml") };
+            let path = if set == "essential" {
+                format!("{name}.yaml")
+            } else {
+                format!("{set}/{name}.yaml")
+            };
             files.push((PathBuf::from(path), text.replace("runbook_url: /", &link)));
         }
         let folder = self.write(files)?;
@@ -52,15 +59,22 @@ impl Destination {
     /// A file cannot be written, or exists with another content.
     pub fn write_dashboards(&self) -> Result<String> {
         let folder = self.write(dashboards(self.router_url.as_deref()))?;
-        Ok(format!("Wrote the dashboards. Import {folder}/*.json in Grafana.\n"))
+        Ok(format!(
+            "Wrote the dashboards. Import {folder}/*.json in Grafana.\n"
+        ))
     }
 
     /// Writes nothing if that would undo a person's change. Returns the absolute folder.
     fn write(&self, files: Vec<(PathBuf, String)>) -> Result<String> {
         let folder: PathBuf = std::path::absolute(&self.folder)?.components().collect();
-        let files = files.into_iter().map(|(name, text)| (folder.join(name), text));
-        let changed: Vec<_> =
-            files.filter(|(path, text)| !bounded::read_text(path, text.len()).is_ok_and(|old| old == *text)).collect();
+        let files = files
+            .into_iter()
+            .map(|(name, text)| (folder.join(name), text));
+        let changed: Vec<_> = files
+            .filter(|(path, text)| {
+                !bounded::read_text(path, text.len()).is_ok_and(|old| old == *text)
+            })
+            .collect();
         for (path, _) in &changed {
             ensure!(
                 self.force || !path.exists(),
@@ -73,8 +87,11 @@ impl Destination {
         let mut drafts = Vec::new();
         for (path, text) in &changed {
             let made = path.parent().map_or(Ok(()), fs::create_dir_all);
-            drafts
-                .push((path, made.and_then(|()| Draft::new(path, text, Access::Usual)).with_context(|| failed(path))?));
+            drafts.push((
+                path,
+                made.and_then(|()| Draft::new(path, text, Access::Usual))
+                    .with_context(|| failed(path))?,
+            ));
         }
         for (path, draft) in drafts {
             draft.commit().with_context(|| failed(path))?;
@@ -83,25 +100,42 @@ impl Destination {
     }
 }
 
-/// The names and texts of the dashboards. Their alerts link to the runbooks of the router at this URL, if it is a plain one.
+/// The names and texts of the dashboards. Their alerts link to the runbooks of the router at this
+/// URL, if it is a plain one.
 #[must_use]
 pub fn dashboards(router: Option<&str>) -> Vec<(PathBuf, String)> {
-    let own = router.and_then(|url| router_url(url).ok()).map(|url| format!("{url}/runbooks/${{__value.raw}}"));
+    let own = router
+        .and_then(|url| router_url(url).ok())
+        .map(|url| format!("{url}/runbooks/${{__value.raw}}"));
     let url = own.or_else(|| crate::published("rules/runbooks/${__value.raw}.md"));
-    let links = url.map(|url| format!(r#""value": [{{"targetBlank": true, "title": "What to do", "url": "{url}"}}]"#));
+    let links = url.map(|url| {
+        format!(r#""value": [{{"targetBlank": true, "title": "What to do", "url": "{url}"}}]"#)
+    });
     let links = links.as_deref().unwrap_or(NO_LINKS);
     packed::dashboards()
-        .map(|(name, text)| (PathBuf::from(format!("{name}.json")), text.replace(NO_LINKS, links)))
+        .map(|(name, text)| {
+            (
+                PathBuf::from(format!("{name}.json")),
+                text.replace(NO_LINKS, links),
+            )
+        })
         .collect()
 }
 
-/// Allows only characters that mean nothing in YAML, JSON and the templates of Prometheus and Grafana.
+/// Allows only characters that mean nothing in YAML, JSON and the templates of Prometheus and
+/// Grafana.
 fn router_url(text: &str) -> Result<String, &'static str> {
     let url = text.trim_end_matches('/');
-    let rest = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://"));
-    let is_plain = rest
-        .is_some_and(|rest| rest.chars().all(|letter| letter.is_ascii_alphanumeric() || "-._~:/[]%".contains(letter)));
-    is_plain.then(|| url.to_owned()).ok_or("expected a URL such as http://pi.lan:19193, without a user name or a query")
+    let rest = url
+        .strip_prefix("http://")
+        .or_else(|| url.strip_prefix("https://"));
+    let is_plain = rest.is_some_and(|rest| {
+        rest.chars()
+            .all(|letter| letter.is_ascii_alphanumeric() || "-._~:/[]%".contains(letter))
+    });
+    is_plain
+        .then(|| url.to_owned())
+        .ok_or("expected a URL such as http://pi.lan:19193, without a user name or a query")
 }
 
 #[cfg(test)]
@@ -109,7 +143,11 @@ mod tests {
     use super::*;
 
     fn to(folder: &tempfile::TempDir) -> Destination {
-        Destination { folder: folder.path().to_owned(), router_url: None, force: false }
+        Destination {
+            folder: folder.path().to_owned(),
+            router_url: None,
+            force: false,
+        }
     }
 
     fn read(folder: &tempfile::TempDir, name: &str) -> String {
@@ -120,23 +158,71 @@ mod tests {
     fn an_edited_file_is_only_replaced_on_request() {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join("zfs.yaml"), "mine").unwrap();
-        assert!(to(&folder).write_rules().unwrap_err().to_string().contains("zfs.yaml exists and differs"));
-        assert_eq!((fs::read_dir(&folder).unwrap().count(), &*read(&folder, "zfs.yaml")), (1, "mine"));
-        Destination { force: true, ..to(&folder) }.write_rules().unwrap();
-        assert_eq!(read(&folder, "zfs.yaml"), include_str!("../../../rules/essential/zfs.yaml"));
-        assert_eq!(read(&folder, "optional/pi.yaml"), include_str!("../../../rules/optional/pi.yaml"));
-        to(&folder).write_rules().expect("equal files are no obstacle");
+        assert!(
+            to(&folder)
+                .write_rules()
+                .unwrap_err()
+                .to_string()
+                .contains("zfs.yaml exists and differs")
+        );
+        assert_eq!(
+            (
+                fs::read_dir(&folder).unwrap().count(),
+                &*read(&folder, "zfs.yaml")
+            ),
+            (1, "mine")
+        );
+        Destination {
+            force: true,
+            ..to(&folder)
+        }
+        .write_rules()
+        .unwrap();
+        assert_eq!(
+            read(&folder, "zfs.yaml"),
+            include_str!("../../../rules/essential/zfs.yaml")
+        );
+        assert_eq!(
+            read(&folder, "optional/pi.yaml"),
+            include_str!("../../../rules/optional/pi.yaml")
+        );
+        to(&folder)
+            .write_rules()
+            .expect("equal files are no obstacle");
     }
 
     #[test]
     fn runbook_links_lead_to_the_router() {
         let folder = tempfile::tempdir().unwrap();
-        let destination = Destination { router_url: router_url("http://pi.lan:19193/").ok(), ..to(&folder) };
-        destination.write_rules().and_then(|_| destination.write_dashboards()).unwrap();
-        assert!(read(&folder, "zfs.yaml").contains("runbook_url: http://pi.lan:19193/runbooks/ZfsPoolDegraded\n"));
-        let dashboard: serde_json::Value = serde_json::from_str(&read(&folder, "gjallarhorn-house.json")).unwrap();
-        assert_eq!(dashboard.to_string().matches("http://pi.lan:19193/runbooks/${__value.raw}").count(), 1);
-        for bad in ["pi.lan", "http://", "http://a:b@pi", "http://pi/\"", "http://pi/{{.}}", "http://pi\nx: y"] {
+        let destination = Destination {
+            router_url: router_url("http://pi.lan:19193/").ok(),
+            ..to(&folder)
+        };
+        destination
+            .write_rules()
+            .and_then(|_| destination.write_dashboards())
+            .unwrap();
+        assert!(
+            read(&folder, "zfs.yaml")
+                .contains("runbook_url: http://pi.lan:19193/runbooks/ZfsPoolDegraded\n")
+        );
+        let dashboard: serde_json::Value =
+            serde_json::from_str(&read(&folder, "gjallarhorn-house.json")).unwrap();
+        assert_eq!(
+            dashboard
+                .to_string()
+                .matches("http://pi.lan:19193/runbooks/${__value.raw}")
+                .count(),
+            1
+        );
+        for bad in [
+            "pi.lan",
+            "http://",
+            "http://a:b@pi",
+            "http://pi/\"",
+            "http://pi/{{.}}",
+            "http://pi\nx: y",
+        ] {
             assert!(router_url(bad).is_err(), "{bad}");
         }
     }

@@ -1,4 +1,5 @@
-//! What both programs know about their release: its version, where it is published, and its alert rules and dashboards.
+//! What both programs know about their release: its version, where it is published, and its alert
+//! rules and dashboards.
 
 mod files;
 mod packed;
@@ -9,7 +10,8 @@ pub use packed::rule_files;
 /// The version and the commit: `0.2.0 (79700ba5)`.
 pub const VERSION: &str = env!("GJALLARHORN_VERSION");
 
-/// The URL of a file of the sources; `None` unless `GJALLARHORN_HOME` named the published repository when this was built.
+/// The URL of a file of the sources; `None` unless `GJALLARHORN_HOME` named the published
+/// repository when this was built.
 #[must_use]
 pub fn published(path: &str) -> Option<String> {
     let home = option_env!("GJALLARHORN_HOME").filter(|home| !home.is_empty())?;

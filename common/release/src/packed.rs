@@ -1,14 +1,17 @@
-//! The files that `build.rs` has compressed. They are unpacked at their first use, which a service may never reach.
+//! The files that `build.rs` has compressed. They are unpacked at their first use, which a service
+//! may never reach.
 
 use std::sync::LazyLock;
 
 use flate2::bufread::GzDecoder;
 
-static RULES: LazyLock<String> = LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/rules.gz"))));
+static RULES: LazyLock<String> =
+    LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/rules.gz"))));
 static DASHBOARDS: LazyLock<String> =
     LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/dashboards.gz"))));
 
-/// The plain rule files: the set (`essential`, `house` or `optional`), the name without its ending, and the text of each.
+/// The plain rule files: the set (`essential`, `house` or `optional`), the name without its ending,
+/// and the text of each.
 pub fn rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     files(&RULES)
 }
@@ -18,7 +21,10 @@ pub(crate) fn dashboards() -> impl Iterator<Item = (&'static str, &'static str)>
     files(&DASHBOARDS).map(|(_, name, text)| (name, text))
 }
 
-#[expect(clippy::expect_used, reason = "the bytes are a part of the program, and a test unpacks them")]
+#[expect(
+    clippy::expect_used,
+    reason = "the bytes are a part of the program, and a test unpacks them"
+)]
 fn unpack(packed: &[u8]) -> String {
     std::io::read_to_string(GzDecoder::new(packed)).expect("build.rs compresses text")
 }

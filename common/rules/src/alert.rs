@@ -25,18 +25,32 @@ pub(crate) struct Values {
 impl Values {
     /// Those of the source.
     pub(crate) fn of(alert: &Alert) -> Values {
-        let numbers = alert.numbers.iter().map(|(name, number)| (name.clone(), number.to_string())).collect();
-        Values { numbers, wait_seconds: alert.wait.0.to_string(), wait_words: alert.wait.words(), fired: None }
+        let numbers = alert
+            .numbers
+            .iter()
+            .map(|(name, number)| (name.clone(), number.to_string()))
+            .collect();
+        Values {
+            numbers,
+            wait_seconds: alert.wait.0.to_string(),
+            wait_words: alert.wait.words(),
+            fired: None,
+        }
     }
 }
 
 /// The recording rule, unless the alert is not remembered, and the alerting rule.
 pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Option<Rule>, Rule)> {
     let mut names = names(group, alert, values);
-    let mut rule = Rule { alert: Some(alert.name.clone()), ..Rule::default() };
-    rule.labels.insert("severity".to_owned(), alert.labels.severity.clone());
+    let mut rule = Rule {
+        alert: Some(alert.name.clone()),
+        ..Rule::default()
+    };
+    rule.labels
+        .insert("severity".to_owned(), alert.labels.severity.clone());
     for (key, text) in &alert.annotations {
-        rule.annotations.insert(key.clone(), compact::template(&names.fill(text)?));
+        rule.annotations
+            .insert(key.clone(), compact::template(&names.fill(text)?));
     }
     let check = if alert.remembered == Some(false) {
         rule.expr = names.expression(&alert.expr)?;
@@ -51,9 +65,12 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
             rule.expr += &format!(" and {LASTED} >= {}", values.wait_seconds);
         }
         // Prometheus drops a label whose value is empty.
-        rule.labels.extend(["alert_group", "alert_id"].map(|name| (name.to_owned(), String::new())));
-        rule.annotations.insert("evidence".to_owned(), evidence(group, alert));
-        rule.annotations.insert("condition".to_owned(), condition(alert, &mut names)?);
+        rule.labels
+            .extend(["alert_group", "alert_id"].map(|name| (name.to_owned(), String::new())));
+        rule.annotations
+            .insert("evidence".to_owned(), evidence(group, alert));
+        rule.annotations
+            .insert("condition".to_owned(), condition(alert, &mut names)?);
         Some(check(group, alert, values, &mut names)?)
     };
     for number in alert.numbers.keys() {
@@ -70,10 +87,16 @@ fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
         ("lasted".to_owned(), own(HELD, group, alert)),
         (
             "current_labels".to_owned(),
-            for_each(&of_alert(CURRENT, group, alert), "{{$labels = .Labels}}").replace("end}}", "end -}}"),
+            for_each(&of_alert(CURRENT, group, alert), "{{$labels = .Labels}}")
+                .replace("end}}", "end -}}"),
         ),
     ];
-    Names::new(group.all_terms().chain(values.numbers.clone()).chain(built_in))
+    Names::new(
+        group
+            .all_terms()
+            .chain(values.numbers.clone())
+            .chain(built_in),
+    )
 }
 
 fn matchers(group: &Group, alert: &Alert) -> String {
@@ -82,7 +105,11 @@ fn matchers(group: &Group, alert: &Alert) -> String {
     if MOVED.contains(&alert.name.as_str()) {
         name = format!("{name},alert_group=\"{}\"", group.name);
     }
-    if group.severities(alert) == 1 { name } else { format!("{name},severity=\"{}\"", alert.labels.severity) }
+    if group.severities(alert) == 1 {
+        name
+    } else {
+        format!("{name},severity=\"{}\"", alert.labels.severity)
+    }
 }
 
 /// The selector for the series of this alert.
@@ -90,43 +117,86 @@ pub(crate) fn own(name: &str, group: &Group, alert: &Alert) -> String {
     format!("{name}{{{}}}", matchers(group, alert))
 }
 
-/// Finds the faults, and the open alerts that have data. Both are one rule, so that a condition that cannot be evaluated never looks
-/// like health.
+/// Finds the faults, and the open alerts that have data. Both are one rule, so that a condition
+/// that cannot be evaluated never looks like health.
 fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Result<Rule> {
-    let identity = alert.identity.as_ref().context("`identity` is missing: the labels that tell its alerts apart")?;
-    let healthy = alert.healthy.as_ref().context("`healthy` is missing: the data that shows health")?;
-    let (labels, current, open) = (identity.join(", "), own(CURRENT, group, alert), own(OPEN, group, alert));
+    let identity = alert
+        .identity
+        .as_ref()
+        .context("`identity` is missing: the labels that tell its alerts apart")?;
+    let healthy = alert
+        .healthy
+        .as_ref()
+        .context("`healthy` is missing: the data that shows health")?;
+    let (labels, current, open) = (
+        identity.join(", "),
+        own(CURRENT, group, alert),
+        own(OPEN, group, alert),
+    );
     let firing = |lasted: &str| match (values.wait_seconds.as_str(), &values.fired) {
         ("0", _) => lasted.to_owned(),
         (wait, None) => format!("{lasted} >= {wait}"),
-        (wait, Some(fired)) => format!("({lasted} >= {wait} or {lasted} and on (alert_id) ({open} and {fired}))"),
+        (wait, Some(fired)) => {
+            format!("({lasted} >= {wait} or {lasted} and on (alert_id) ({open} and {fired}))")
+        }
     };
 
     let mut fault = names.expression(&alert.expr)?;
     if let Some(stays) = &alert.stays {
         let firing = firing(&own(HELD, group, alert));
-        fault += &format!("\nor on ({labels}) ({}) and on ({labels}) {firing}", names.expression(stays)?);
+        fault += &format!(
+            "\nor on ({labels}) ({}) and on ({labels}) {firing}",
+            names.expression(stays)?
+        );
     }
     if let Some(subject) = &alert.subject {
         let subject = names.expression(subject)?;
-        fault = format!("({fault})\n* on ({labels}) group_left (alert_subject) topk by ({labels}) (1, {subject}) ^ 0");
+        fault = format!(
+            "({fault})\n* on ({labels}) group_left (alert_subject) topk by ({labels}) (1, {subject}) ^ 0"
+        );
     }
     let mut seen = current;
     if alert.clears_after.0 > 0 {
-        let recent = format!("{} and on (alert_id) time() - {open} < {}", firing(&seen), alert.clears_after.0);
-        seen = format!("({} or on (alert_id) {seen})", with_state(&recent, "clearing"));
+        let recent = format!(
+            "{} and on (alert_id) time() - {open} < {}",
+            firing(&seen),
+            alert.clears_after.0
+        );
+        seen = format!(
+            "({} or on (alert_id) {seen})",
+            with_state(&recent, "clearing")
+        );
     }
-    let id: String = identity.iter().map(|label| format!(", \"{label}\"")).collect();
+    let id: String = identity
+        .iter()
+        .map(|label| format!(", \"{label}\""))
+        .collect();
     let healthy = matched(&names.expression(healthy)?, identity);
-    let expr = compact::lists(&format!("label_join({fault}, \"alert_id\", \"/\"{id})\nor {seen} {healthy}"));
-    let labels = [("alertname", &alert.name), ("severity", &alert.labels.severity), ("alert_group", &group.name)];
+    let expr = compact::lists(&format!(
+        "label_join({fault}, \"alert_id\", \"/\"{id})\nor {seen} {healthy}"
+    ));
+    let labels = [
+        ("alertname", &alert.name),
+        ("severity", &alert.labels.severity),
+        ("alert_group", &group.name),
+    ];
     let labels = BTreeMap::from(labels.map(|(name, value)| (name.to_owned(), value.clone())));
-    Ok(Rule { record: Some(CHECK.to_owned()), expr, labels, ..Rule::default() })
+    Ok(Rule {
+        record: Some(CHECK.to_owned()),
+        expr,
+        labels,
+        ..Rule::default()
+    })
 }
 
-/// Selects the open alerts for which there is this data. It is matched by their identity, unless it begins with its own `on`.
+/// Selects the open alerts for which there is this data. It is matched by their identity, unless it
+/// begins with its own `on`.
 pub(crate) fn matched(data: &str, identity: &[String]) -> String {
-    if data.starts_with("on (") { format!("and {data}") } else { format!("and on ({}) ({data})", identity.join(", ")) }
+    if data.starts_with("on (") {
+        format!("and {data}")
+    } else {
+        format!("and on ({}) ({data})", identity.join(", "))
+    }
 }
 
 /// The selector for a series of the alert whose text is made. printf adds its id.
@@ -139,18 +209,27 @@ fn for_each(query: &str, body: &str) -> String {
     format!("{{{{range printf `{query}` $labels.alert_id|query}}}}{body}{{{{end}}}}")
 }
 
-/// The template of the annotation `evidence`: `STATE EVALUATED LAST_SEEN ID`, a line `interval SECONDS`, and perhaps `no data since DATE`.
+/// The template of the annotation `evidence`: `STATE EVALUATED LAST_SEEN ID`, a line
+/// `interval SECONDS`, and perhaps `no data since DATE`.
 ///
-/// EVALUATED is the time of the recorded state, not of the clock. If Prometheus stores nothing, the alert ends five minutes after it,
-/// and so does not look like a recovery.
+/// EVALUATED is the time of the recorded state, not of the clock. If Prometheus stores nothing, the
+/// alert ends five minutes after it, and so does not look like a recovery.
 fn evidence(group: &Group, alert: &Alert) -> String {
     let newest = format!("topk(1,{})", of_alert(EVIDENCE, group, alert));
-    for_each(&newest, "{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}")
+    for_each(
+        &newest,
+        "{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}",
+    )
 }
 
 /// The annotation `condition`, for people who read the alert without the router.
 fn condition(alert: &Alert, names: &mut Names) -> Result<String> {
-    let condition = names.expression(alert.condition.as_ref().unwrap_or(&alert.expr))?.replace('\n', " ");
-    ensure!(condition.len() <= LONGEST_CONDITION, "`condition` is missing or too long: the main part of `expr`");
+    let condition = names
+        .expression(alert.condition.as_ref().unwrap_or(&alert.expr))?
+        .replace('\n', " ");
+    ensure!(
+        condition.len() <= LONGEST_CONDITION,
+        "`condition` is missing or too long: the main part of `expr`"
+    );
     Ok(condition)
 }

@@ -129,10 +129,18 @@ impl Catalogue {
         Ok(yaml_serde::from_str(text)?)
     }
 
-    /// The file. `typed` gives the chart the words that the router reads, in quotes: Helm takes a plain `y` or `on` for `true`.
+    /// The file. `typed` gives the chart the words that the router reads, in quotes: Helm takes a
+    /// plain `y` or `on` for `true`.
     pub(crate) fn text(&self) -> Result<String> {
-        let units = BTreeMap::from_iter(UNITS.iter().flat_map(|(names, ms)| names.iter().map(move |name| (name, ms))));
-        let (named, alerts) = (BTreeMap::from_iter(NAMED.iter().copied()), yaml_serde::to_string(self)?);
+        let units = BTreeMap::from_iter(
+            UNITS
+                .iter()
+                .flat_map(|(names, ms)| names.iter().map(move |name| (name, ms))),
+        );
+        let (named, alerts) = (
+            BTreeMap::from_iter(NAMED.iter().copied()),
+            yaml_serde::to_string(self)?,
+        );
         Ok(format!(
             "{HEADER}typed:\n  enabled: {ON:?}\n  disabled: {OFF:?}\n  severities: {SEVERITIES:?}\n  \
              max_wait: {MAX_WAIT}\n  named_times: {named:?}\n  milliseconds: {units:?}\n{alerts}"
@@ -145,13 +153,19 @@ impl Catalogue {
             for source in &group.rules {
                 let first = describe(set, file, source).with_context(|| source.name.clone())?;
                 let alert = self.alerts.entry(source.name.clone()).or_insert(first);
-                ensure!(alert.set == set && alert.file == file, "{} is in two files", source.name);
                 ensure!(
-                    (source.remembered != Some(false) && source.fires.is_none()) || alert.fixed.is_some(),
+                    alert.set == set && alert.file == file,
+                    "{} is in two files",
+                    source.name
+                );
+                ensure!(
+                    (source.remembered != Some(false) && source.fires.is_none())
+                        || alert.fixed.is_some(),
                     "{}: a rule that is not remembered, or has `fires`, needs `settings.fixed`",
                     source.name
                 );
-                let template = template(group, source, alert).with_context(|| source.name.clone())?;
+                let template =
+                    template(group, source, alert).with_context(|| source.name.clone())?;
                 alert.rules.push(template);
             }
         }
@@ -160,20 +174,50 @@ impl Catalogue {
 }
 
 fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
-    let source::Settable { threshold, limits, hint, fixed, needed, followed_by, backup_label } =
-        source.settings.clone();
-    let label = |name: &str| source.identity.iter().flatten().find(|label| *label == name).cloned();
-    let backup = backup_label.or_else(|| label("target").filter(|_| source.name.starts_with("Backup")));
+    let source::Settable {
+        threshold,
+        limits,
+        hint,
+        fixed,
+        needed,
+        followed_by,
+        backup_label,
+    } = source.settings.clone();
+    let label = |name: &str| {
+        source
+            .identity
+            .iter()
+            .flatten()
+            .find(|label| *label == name)
+            .cloned()
+    };
+    let backup =
+        backup_label.or_else(|| label("target").filter(|_| source.name.starts_with("Backup")));
     let subjects = [("pool", label("pool")), ("backup", backup)];
-    let subject = subjects.into_iter().find_map(|(kind, label)| Some(Subject { kind: kind.to_owned(), label: label? }));
+    let subject = subjects.into_iter().find_map(|(kind, label)| {
+        Some(Subject {
+            kind: kind.to_owned(),
+            label: label?,
+        })
+    });
     let mut numbers = BTreeMap::new();
     for (name, limits) in limits {
-        let number = source.numbers.get(&name).and_then(|default| number(*default, &limits));
+        let number = source
+            .numbers
+            .get(&name)
+            .and_then(|default| number(*default, &limits));
         let number = number.with_context(|| format!("`{name}` is no number within `{limits}`"))?;
         numbers.insert(name, number);
     }
-    ensure!(threshold.iter().all(|name| numbers.contains_key(name)), "its threshold has no limits");
-    let (set, file, host_label) = (set.to_owned(), file.to_owned(), label("instance").or_else(|| label("node")));
+    ensure!(
+        threshold.iter().all(|name| numbers.contains_key(name)),
+        "its threshold has no limits"
+    );
+    let (set, file, host_label) = (
+        set.to_owned(),
+        file.to_owned(),
+        label("instance").or_else(|| label("node")),
+    );
     Ok(Alert {
         set,
         file,
@@ -200,19 +244,37 @@ fn number(default: f64, limits: &str) -> Option<Number> {
         None => vec![word.to_owned()],
     };
     let whole = [min, max, default].iter().all(|value| value.fract() == 0.0);
-    (min..=max).contains(&default).then(|| Number { default, min, max, whole, unit: unit.to_owned(), suffixes })
+    (min..=max).contains(&default).then(|| Number {
+        default,
+        min,
+        max,
+        whole,
+        unit: unit.to_owned(),
+        suffixes,
+    })
 }
 
 fn template(group: &source::Group, source: &source::Alert, alert: &Alert) -> Result<Template> {
     let mut values = Values::of(source);
-    values.numbers.extend(alert.numbers.keys().map(|name| (name.clone(), format!("<<{name}>>"))));
-    (values.wait_seconds, values.wait_words) = ("<<for_seconds>>".to_owned(), "<<for_words>>".to_owned());
+    values.numbers.extend(
+        alert
+            .numbers
+            .keys()
+            .map(|name| (name.clone(), format!("<<{name}>>"))),
+    );
+    (values.wait_seconds, values.wait_words) =
+        ("<<for_seconds>>".to_owned(), "<<for_words>>".to_owned());
     values.fired = Some("<<fired>>".to_owned());
     let (observation, mut rule) = alert::rules(group, source, &values)?;
     // A warning may ask whether its critical rule fires, whose severity a user can change.
     let own = format!("ALERTS{{alertname=\"{}\",", source.name);
-    let (shipped, changed) = (format!("{own}severity=\"critical\"}}"), format!("{own}<<critical>>}}"));
-    let observed = observation.map(|rule| rule.expr.replace(&shipped, &changed)).filter(|expr| expr.contains("<<"));
+    let (shipped, changed) = (
+        format!("{own}severity=\"critical\"}}"),
+        format!("{own}<<critical>>}}"),
+    );
+    let observed = observation
+        .map(|rule| rule.expr.replace(&shipped, &changed))
+        .filter(|expr| expr.contains("<<"));
     rule.annotations.retain(|_, text| text.contains("<<"));
     Ok(Template {
         severity: source.labels.severity.clone(),
@@ -230,22 +292,39 @@ mod tests {
         let rule = "alert: Hot, labels: {severity: warning}, annotations: {summary: 'above ${limit}', action: cool}, \
                     numbers: {limit: 75, margin: 3}, expr: 't > ${limit} - ${margin}', identity: [node], healthy: t";
         let mut catalogue = Catalogue::default();
-        catalogue.add("house", "t", &format!("groups: [{{name: g, rules: [{{{rule}, settings: {settings}}}]}}]"))?;
+        catalogue.add(
+            "house",
+            "t",
+            &format!("groups: [{{name: g, rules: [{{{rule}, settings: {settings}}}]}}]"),
+        )?;
         Ok(Catalogue::parse(&catalogue.text()?)?.alerts["Hot"].clone())
     }
 
     #[test]
     fn only_what_can_be_set_has_a_placeholder() {
         let alert = with("{threshold: limit, limits: {limit: 40 to 100 °C}}").unwrap();
-        assert!(alert.rules[0].observed.as_ref().unwrap().contains("t> <<limit>>-3"));
-        assert_eq!(Vec::from_iter(alert.rules[0].annotations.keys()), ["condition", "summary"]);
+        assert!(
+            alert.rules[0]
+                .observed
+                .as_ref()
+                .unwrap()
+                .contains("t> <<limit>>-3")
+        );
+        assert_eq!(
+            Vec::from_iter(alert.rules[0].annotations.keys()),
+            ["condition", "summary"]
+        );
         assert_eq!(alert.rules[0].annotations["summary"], "above <<limit>>");
         assert_eq!(alert.host_label.as_deref(), Some("node"));
     }
 
     #[test]
     fn limits_must_fit_the_number() {
-        for settings in ["{limits: {limit: 80 to 100 °C}}", "{limits: {other: 1 to 2 V}}", "{threshold: limit}"] {
+        for settings in [
+            "{limits: {limit: 80 to 100 °C}}",
+            "{limits: {other: 1 to 2 V}}",
+            "{threshold: limit}",
+        ] {
             assert!(with(settings).is_err(), "{settings}");
         }
     }

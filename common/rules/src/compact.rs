@@ -1,9 +1,13 @@
-//! Leaves out of the generated rules what only a reader of their sources needs. The Prometheus Operator limits their size.
+//! Leaves out of the generated rules what only a reader of their sources needs. The Prometheus
+//! Operator limits their size.
 
 /// An expression without comments. An indented line is appended to the line before it.
 pub(crate) fn expression(text: &str) -> String {
     let mut joined = String::new();
-    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
+    for line in text
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'))
+    {
         let is_inside_brackets = joined.ends_with('(') || line.trim_start().starts_with(')');
         if !joined.is_empty() && !is_inside_brackets {
             joined.push(if line.starts_with(' ') { ' ' } else { '\n' });
@@ -17,15 +21,23 @@ pub(crate) fn expression(text: &str) -> String {
 pub(crate) fn lists(expression: &str) -> String {
     const NONE_AFTER: [&str; 7] = [",", "*", "/", "+", "-", "^", "=="];
     const NONE_BEFORE: [&str; 8] = ["> ", "(", "*", "/", "+", "-", "^", "=="];
-    let expression = expression.replace("\nand ", " and ").replace("\nunless ", " unless ").replace("\n* ", " * ");
+    let expression = expression
+        .replace("\nand ", " and ")
+        .replace("\nunless ", " unless ")
+        .replace("\n* ", " * ");
     let mut is_quoted = false;
     let mut compact = String::new();
     for (at, letter) in expression.char_indices() {
         is_quoted ^= letter == '"' && !compact.ends_with('\\');
         if letter == ' ' && !is_quoted {
-            let is_before = |words: &[&str]| words.iter().any(|word| expression[at + 1..].starts_with(word));
+            let is_before = |words: &[&str]| {
+                words
+                    .iter()
+                    .any(|word| expression[at + 1..].starts_with(word))
+            };
             let is_after = NONE_AFTER.iter().any(|word| compact.ends_with(word));
-            let follows_bracket = compact.ends_with(')') && expression[at + 1..].starts_with(char::is_alphabetic)
+            let follows_bracket = compact.ends_with(')')
+                && expression[at + 1..].starts_with(char::is_alphabetic)
                 || compact.ends_with('}') && is_before(&["and ", "or ", "unless "]);
             if is_after || is_before(&NONE_BEFORE) || follows_bracket {
                 continue;
@@ -36,7 +48,8 @@ pub(crate) fn lists(expression: &str) -> String {
     compact
 }
 
-/// An expression of the generator itself on two lines, because YAML indents each further one. It would fold a single line.
+/// An expression of the generator itself on two lines, because YAML indents each further one. It
+/// would fold a single line.
 pub(crate) fn two_lines(expression: &str) -> String {
     match expression.split_once('\n') {
         Some((first, rest)) => lists(&format!("{first}\n{}", rest.replace('\n', " "))),
@@ -46,10 +59,14 @@ pub(crate) fn two_lines(expression: &str) -> String {
 
 /// A template without the spaces that it does not print.
 ///
-/// The first of them becomes a line break: YAML keeps a text of several lines as it is, and would indent every 80 characters of one line.
+/// The first of them becomes a line break: YAML keeps a text of several lines as it is, and would
+/// indent every 80 characters of one line.
 pub(crate) fn template(text: &str) -> String {
-    let text =
-        if text.contains(" -}} ") { text.replacen(" -}} ", " -}}\n", 1) } else { text.replacen(" {{- ", "\n{{- ", 1) };
+    let text = if text.contains(" -}} ") {
+        text.replacen(" -}} ", " -}}\n", 1)
+    } else {
+        text.replacen(" {{- ", "\n{{- ", 1)
+    };
     let spaces = [
         (" -}} {{- ", "}}{{"),
         (" {{- ", "{{"),
@@ -62,7 +79,9 @@ pub(crate) fn template(text: &str) -> String {
         (" | value", "|value"),
         (" | label", "|label"),
     ];
-    spaces.iter().fold(text, |text, (long, short)| text.replace(long, short))
+    spaces
+        .iter()
+        .fold(text, |text, (long, short)| text.replace(long, short))
 }
 
 #[cfg(test)]
@@ -75,8 +94,17 @@ mod tests {
             expression("max(\n  a{x=\" # \"}\n  # why\n  or b\n) > 1\nunless c"),
             "max(a{x=\" # \"} or b) > 1\nunless c"
         );
-        assert_eq!(lists("a and on (x, y) f(b, \"1, 2\")"), "a and on(x,y)f(b,\"1, 2\")");
-        assert_eq!(lists("0 * a{b=\"} or (\"} or (c == 1) and d"), "0*a{b=\"} or (\"}or(c==1)and d");
-        assert_eq!(template("{{ if .A -}} a {{- else -}} b {{ end }} c"), "{{if .A -}}\na{{else}}b {{end}} c");
+        assert_eq!(
+            lists("a and on (x, y) f(b, \"1, 2\")"),
+            "a and on(x,y)f(b,\"1, 2\")"
+        );
+        assert_eq!(
+            lists("0 * a{b=\"} or (\"} or (c == 1) and d"),
+            "0*a{b=\"} or (\"}or(c==1)and d"
+        );
+        assert_eq!(
+            template("{{ if .A -}} a {{- else -}} b {{ end }} c"),
+            "{{if .A -}}\na{{else}}b {{end}} c"
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! Changes a rule file by the settings of a user. `_rules.tpl` of the Helm chart does the same.
 //!
-//! Each case of an alert gets a copy of its condition and an alerting rule of its own. The recorded series keep the shipped severity,
-//! so an open alert is remembered over any change of the settings.
+//! Each case of an alert gets a copy of its condition and an alerting rule of its own. The recorded
+//! series keep the shipped severity, so an open alert is remembered over any change of the
+//! settings.
 
 use std::collections::BTreeMap;
 
@@ -14,17 +15,20 @@ use crate::memory::{CHECK, KEY, LASTED, OPEN, STATE, VALUE, with_state};
 use crate::settings::{Case, SEVERITIES, Scope, Settings};
 use crate::source::Span;
 
-/// The recorded series that shows the settings in force. Its labels are `alertname`, `severity`, `setting`, and `host`, `pool` or `backup`.
+/// The recorded series that shows the settings in force. Its labels are `alertname`, `severity`,
+/// `setting`, and `host`, `pool` or `backup`.
 pub const SETTING: &str = "gjallarhorn:alert:setting";
 /// The label with the shipped severity, on an alert that has another one.
 pub const DEFAULT_SEVERITY: &str = "default_severity";
 
-const HEADER: &str =
-    "# Written by `gjallarhorn-router alerts apply` from the alert settings. Change those, and not this file.\n";
-/// Matches a recorded series with its series of `ALERTS`. `rules` is the label that the router adds for routes.
-const SAME_ALERT: &str = "ignoring (alert_group, alert_id, alertstate, severity, default_severity, rules)";
+const HEADER: &str = "# Written by `gjallarhorn-router alerts apply` from the alert settings. Change those, and not this file.\n";
+/// Matches a recorded series with its series of `ALERTS`. `rules` is the label that the router adds
+/// for routes.
+const SAME_ALERT: &str =
+    "ignoring (alert_group, alert_id, alertstate, severity, default_severity, rules)";
 
-/// The rule file `file` of a set with the settings applied: `plain` itself if they change nothing in it, `None` if it is not wanted.
+/// The rule file `file` of a set with the settings applied: `plain` itself if they change nothing
+/// in it, `None` if it is not wanted.
 ///
 /// # Errors
 /// `plain` is not the rule file from which the catalogue was made.
@@ -35,13 +39,20 @@ pub fn rule_file(
     file: &str,
     plain: &str,
 ) -> Result<Option<String>> {
-    let alerts = || catalogue.alerts.iter().filter(|(_, alert)| alert.set == set && alert.file == file);
+    let alerts = || {
+        catalogue
+            .alerts
+            .iter()
+            .filter(|(_, alert)| alert.set == set && alert.file == file)
+    };
     // The rules of an alert that was switched off are still needed, to end it.
-    if !alerts().any(|(name, alert)| settings.includes(alert) || settings.alerts.contains_key(name)) {
+    if !alerts().any(|(name, alert)| settings.includes(alert) || settings.alerts.contains_key(name))
+    {
         return Ok(None);
     }
     let cases = alerts().map(|(name, alert)| (name.as_str(), (alert, settings.cases(name, alert))));
-    let is_shipped = |cases: &[Case]| matches!(cases, [only] if only.is_on && !only.values.changes_something());
+    let is_shipped =
+        |cases: &[Case]| matches!(cases, [only] if only.is_on && !only.values.changes_something());
     let changed: BTreeMap<_, _> = cases.filter(|(_, (_, cases))| !is_shipped(cases)).collect();
     if changed.is_empty() {
         return Ok(Some(plain.to_owned()));
@@ -59,7 +70,13 @@ pub fn rule_file(
 /// The text is no rule file.
 pub fn recorded_settings(text: &str) -> Result<BTreeMap<String, Vec<BTreeMap<String, String>>>> {
     let is_setting = |rule: &Rule| rule.record.as_deref() == Some(SETTING);
-    let settings = |rules: Vec<Rule>| rules.into_iter().filter(is_setting).map(|rule| rule.labels).collect();
+    let settings = |rules: Vec<Rule>| {
+        rules
+            .into_iter()
+            .filter(is_setting)
+            .map(|rule| rule.labels)
+            .collect()
+    };
     Ok(yaml_serde::from_str::<File>(text)?
         .groups
         .into_iter()
@@ -67,27 +84,52 @@ pub fn recorded_settings(text: &str) -> Result<BTreeMap<String, Vec<BTreeMap<Str
         .collect())
 }
 
-fn change_group(plain: &[Rule], changed: &BTreeMap<&str, (&Alert, Vec<Case>)>) -> Result<Vec<Rule>> {
+fn change_group(
+    plain: &[Rule],
+    changed: &BTreeMap<&str, (&Alert, Vec<Case>)>,
+) -> Result<Vec<Rule>> {
     let (mut rules, mut switched_off) = (Vec::new(), Vec::new());
     for rule in plain {
-        let name = rule.alert.as_ref().or(rule.labels.get("alertname")).map_or("", String::as_str);
+        let name = rule
+            .alert
+            .as_ref()
+            .or(rule.labels.get("alertname"))
+            .map_or("", String::as_str);
         let Some((alert, cases)) = changed.get(name) else {
             let mut rule = rule.clone();
             if rule.record.as_deref() == Some(STATE) && !switched_off.is_empty() {
-                let ended = with_state(&format!("0 * ({}) + time()", switched_off.join(" or ")), "removed");
+                let ended = with_state(
+                    &format!("0 * ({}) + time()", switched_off.join(" or ")),
+                    "removed",
+                );
                 rule.expr = format!("{ended}\nor on {KEY}\n{}", rule.expr);
             }
             rules.push(rule);
             continue;
         };
-        let template = alert.rules.iter().find(|one| rule.labels.get("severity") == Some(&one.severity));
+        let template = alert
+            .rules
+            .iter()
+            .find(|one| rule.labels.get("severity") == Some(&one.severity));
         let template = template.with_context(|| format!("the catalogue lacks a rule of {name}"))?;
-        let copies = cases.iter().map(|case| Variant { name, alert, template, case });
+        let copies = cases.iter().map(|case| Variant {
+            name,
+            alert,
+            template,
+            case,
+        });
         if rule.record.as_deref() == Some(CHECK) {
             let (on, off): (Vec<_>, Vec<_>) = copies.partition(|copy| copy.case.is_on);
             switched_off.extend(off.iter().map(|copy| copy.own(OPEN)));
-            let expr = on.iter().map(|copy| copy.observed(&rule.expr)).collect::<Vec<_>>().join("\nor\n");
-            rules.extend((!on.is_empty()).then(|| Rule { expr, ..rule.clone() }));
+            let expr = on
+                .iter()
+                .map(|copy| copy.observed(&rule.expr))
+                .collect::<Vec<_>>()
+                .join("\nor\n");
+            rules.extend((!on.is_empty()).then(|| Rule {
+                expr,
+                ..rule.clone()
+            }));
         } else {
             rules.extend(copies.flat_map(|copy| copy.rules(rule)));
         }
@@ -118,21 +160,45 @@ impl<'a> Filter<'a> {
             Scope::Named(name) => std::slice::from_ref(name),
             Scope::Others(names) => names,
         };
-        let escape =
-            |letter: char| if r"\.+*?()|[]{}^$".contains(letter) { format!("\\{letter}") } else { letter.into() };
-        let escaped: Vec<String> = names.iter().map(|name| name.chars().map(escape).collect()).collect();
-        let pattern = format.replace("NAMES", &escaped.join("|")).replace('\\', r"\\").replace('"', "\\\"");
+        let escape = |letter: char| {
+            if r"\.+*?()|[]{}^$".contains(letter) {
+                format!("\\{letter}")
+            } else {
+                letter.into()
+            }
+        };
+        let escaped: Vec<String> = names
+            .iter()
+            .map(|name| name.chars().map(escape).collect())
+            .collect();
+        let pattern = format
+            .replace("NAMES", &escaped.join("|"))
+            .replace('\\', r"\\")
+            .replace('"', "\\\"");
         let label = label.filter(|_| !names.is_empty())?;
-        Some(Filter { label, pattern: format!("\"{pattern}\""), is_negated: scope.name().is_none() })
+        Some(Filter {
+            label,
+            pattern: format!("\"{pattern}\""),
+            is_negated: scope.name().is_none(),
+        })
     }
 
     fn matcher(&self) -> String {
-        format!(",{}{}{}", self.label, if self.is_negated { "!~" } else { "=~" }, self.pattern)
+        format!(
+            ",{}{}{}",
+            self.label,
+            if self.is_negated { "!~" } else { "=~" },
+            self.pattern
+        )
     }
 
     /// An expression has no matchers, so the series that match get a label for a moment.
     fn apply(&self, expr: &str) -> String {
-        let Filter { label, pattern, is_negated } = self;
+        let Filter {
+            label,
+            pattern,
+            is_negated,
+        } = self;
         format!(
             "label_replace(label_replace(\n{expr},\n\"alert_scope\", \"1\", \"{label}\", {pattern})\n\
              {} on (alert_scope) vector(1), \"alert_scope\", \"\", \"\", \"\")",
@@ -143,9 +209,14 @@ impl<'a> Filter<'a> {
 
 impl Variant<'_> {
     fn filters(&self) -> impl Iterator<Item = Filter<'_>> {
-        let host = Filter::of(self.alert.host_label.as_ref(), &self.case.host, "(?i)(NAMES)([.:].*)?");
+        let host = Filter::of(
+            self.alert.host_label.as_ref(),
+            &self.case.host,
+            "(?i)(NAMES)([.:].*)?",
+        );
         let label = self.alert.subject.as_ref().map(|subject| &subject.label);
-        host.into_iter().chain(Filter::of(label, &self.case.subject, "NAMES"))
+        host.into_iter()
+            .chain(Filter::of(label, &self.case.subject, "NAMES"))
     }
 
     fn matchers(&self) -> String {
@@ -154,7 +225,12 @@ impl Variant<'_> {
 
     /// The selector for the recorded series of this case.
     fn own(&self, series: &str) -> String {
-        format!("{series}{{alertname=\"{}\",severity=\"{}\"{}}}", self.name, self.template.severity, self.matchers())
+        format!(
+            "{series}{{alertname=\"{}\",severity=\"{}\"{}}}",
+            self.name,
+            self.template.severity,
+            self.matchers()
+        )
     }
 
     fn wait(&self) -> u64 {
@@ -163,48 +239,93 @@ impl Variant<'_> {
 
     fn numbers(&self) -> impl Iterator<Item = (&String, f64)> {
         let set = &self.case.values.numbers;
-        self.alert.numbers.iter().map(|(name, number)| (name, set.get(name).copied().unwrap_or(number.default)))
+        self.alert
+            .numbers
+            .iter()
+            .map(|(name, number)| (name, set.get(name).copied().unwrap_or(number.default)))
     }
 
     fn fill(&self, text: &str) -> String {
-        let critical = severity_matchers("critical", self.case.values.severity.as_deref().unwrap_or("critical"));
-        let text = text.replace("<<for_seconds>>", &self.wait().to_string()).replace("<<critical>>", &critical);
+        let critical = severity_matchers(
+            "critical",
+            self.case.values.severity.as_deref().unwrap_or("critical"),
+        );
+        let text = text
+            .replace("<<for_seconds>>", &self.wait().to_string())
+            .replace("<<critical>>", &critical);
         let text = text.replace("<<for_words>>", &Span(self.wait()).words());
-        self.numbers().fold(text, |text, (name, value)| text.replace(&format!("<<{name}>>"), &value.to_string()))
+        self.numbers().fold(text, |text, (name, value)| {
+            text.replace(&format!("<<{name}>>"), &value.to_string())
+        })
     }
 
     fn observed(&self, plain: &str) -> String {
-        let expr = self.fill(self.template.observed.as_deref().unwrap_or(plain)).replace("<<fired>>", &self.fired());
-        self.filters().fold(expr, |expr, filter| filter.apply(&expr))
+        let expr = self
+            .fill(self.template.observed.as_deref().unwrap_or(plain))
+            .replace("<<fired>>", &self.fired());
+        self.filters()
+            .fold(expr, |expr, filter| filter.apply(&expr))
     }
 
     /// The alerts of this rule that fire with a severity.
     fn firing(&self, severity: &str) -> String {
-        format!("ALERTS{{alertname=\"{}\",{}}}", self.name, severity_matchers(&self.template.severity, severity))
+        format!(
+            "ALERTS{{alertname=\"{}\",{}}}",
+            self.name,
+            severity_matchers(&self.template.severity, severity)
+        )
     }
 
-    /// An alert that fires goes on if its waiting time is raised. Its end would look like a recovery.
+    /// An alert that fires goes on if its waiting time is raised. Its end would look like a
+    /// recovery.
     fn fired(&self) -> String {
-        format!("{SAME_ALERT} ({})", SEVERITIES.map(|severity| self.firing(severity)).join(" or "))
+        format!(
+            "{SAME_ALERT} ({})",
+            SEVERITIES
+                .map(|severity| self.firing(severity))
+                .join(" or ")
+        )
     }
 
-    /// The record of the setting, the rules that end the alerts of other severities, and the alerting rule.
+    /// The record of the setting, the rules that end the alerts of other severities, and the
+    /// alerting rule.
     fn rules(&self, plain: &Rule) -> Vec<Rule> {
-        let severity = self.case.values.severity.as_deref().unwrap_or(&self.template.severity);
+        let severity = self
+            .case
+            .values
+            .severity
+            .as_deref()
+            .unwrap_or(&self.template.severity);
         let mut rules = vec![self.record()];
-        for other in SEVERITIES.into_iter().filter(|other| self.case.values.severity.is_some() && *other != severity) {
+        for other in SEVERITIES
+            .into_iter()
+            .filter(|other| self.case.values.severity.is_some() && *other != severity)
+        {
             // It fires for one evaluation, to say "removed".
             let (before, now) = (self.firing(other), self.firing(severity));
-            let expr = format!("{}\nand {SAME_ALERT} {before}\nunless {SAME_ALERT} {now}", self.own(VALUE));
+            let expr = format!(
+                "{}\nand {SAME_ALERT} {before}\nunless {SAME_ALERT} {now}",
+                self.own(VALUE)
+            );
             let mut rule = self.alerting(plain, other, expr);
-            rule.annotations.entry("evidence".into()).and_modify(|text| {
-                *text = text.replace(".Labels.format", "(reReplaceAll `^[a-z_]+` `removed` .Labels.format)")
-            });
+            rule.annotations
+                .entry("evidence".into())
+                .and_modify(|text| {
+                    *text = text.replace(
+                        ".Labels.format",
+                        "(reReplaceAll `^[a-z_]+` `removed` .Labels.format)",
+                    )
+                });
             rules.push(rule);
         }
         let mut expr = format!("{}\nand {}", self.own(VALUE), self.fired());
         if self.case.is_on {
-            expr += &format!("\nor {}\nand {} >= {}", self.own(VALUE), self.own(LASTED), self.wait());
+            expr += &format!(
+                "\nor {}\nand {} >= {}",
+                self.own(VALUE),
+                self.own(LASTED),
+                self.wait()
+            );
         }
         rules.push(self.alerting(plain, severity, expr));
         rules
@@ -212,10 +333,23 @@ impl Variant<'_> {
 
     fn record(&self) -> Rule {
         let words = self.case.words(self.alert);
-        let labels = [("alertname", self.name), ("severity", &self.template.severity), ("setting", &words)];
+        let labels = [
+            ("alertname", self.name),
+            ("severity", &self.template.severity),
+            ("setting", &words),
+        ];
         let host = self.case.host.name().map(|name| ("host", name));
-        let subject = self.alert.subject.as_ref().map(|subject| subject.kind.as_str()).zip(self.case.subject.name());
-        let labels = labels.into_iter().chain(host).chain(subject).map(|(name, value)| (name.into(), value.into()));
+        let subject = self
+            .alert
+            .subject
+            .as_ref()
+            .map(|subject| subject.kind.as_str())
+            .zip(self.case.subject.name());
+        let labels = labels
+            .into_iter()
+            .chain(host)
+            .chain(subject)
+            .map(|(name, value)| (name.into(), value.into()));
         Rule {
             record: Some(SETTING.to_owned()),
             expr: "vector(1)".to_owned(),
@@ -225,27 +359,53 @@ impl Variant<'_> {
     }
 
     fn alerting(&self, plain: &Rule, severity: &str, expr: String) -> Rule {
-        let mut rule = Rule { expr, ..plain.clone() };
-        rule.labels.insert("severity".to_owned(), severity.to_owned());
+        let mut rule = Rule {
+            expr,
+            ..plain.clone()
+        };
+        rule.labels
+            .insert("severity".to_owned(), severity.to_owned());
         if severity != self.template.severity {
-            rule.labels.insert(DEFAULT_SEVERITY.to_owned(), self.template.severity.clone());
+            rule.labels
+                .insert(DEFAULT_SEVERITY.to_owned(), self.template.severity.clone());
         }
-        // On a reload, a rule takes over the alerts of the one with its name and labels, and resolves those that it does not find.
-        // This empty label reaches no alert, and keeps a rule from resolving those of another case.
-        let case: String = Sha256::digest(self.matchers()).iter().take(4).map(|byte| format!("{byte:02x}")).collect();
-        rule.labels.insert(format!("alert_case_{case}"), String::new());
-        rule.annotations.extend(self.template.annotations.iter().map(|(key, text)| (key.clone(), self.fill(text))));
+        // On a reload, a rule takes over the alerts of the one with its name and labels, and
+        // resolves those that it does not find. This empty label reaches no alert, and keeps a rule
+        // from resolving those of another case.
+        let case: String = Sha256::digest(self.matchers())
+            .iter()
+            .take(4)
+            .map(|byte| format!("{byte:02x}"))
+            .collect();
+        rule.labels
+            .insert(format!("alert_case_{case}"), String::new());
+        rule.annotations.extend(
+            self.template
+                .annotations
+                .iter()
+                .map(|(key, text)| (key.clone(), self.fill(text))),
+        );
         if self.case.is_on && self.case.values.changes_something() {
             let sentence = format!(" Your setting: {}.", self.case.words(self.alert));
-            rule.annotations.entry("description".to_owned()).or_default().push_str(&sentence);
+            rule.annotations
+                .entry("description".to_owned())
+                .or_default()
+                .push_str(&sentence);
         }
-        let numbers: Vec<String> = self.numbers().map(|(name, value)| format!("{name}={value}")).collect();
-        rule.annotations.extend((!numbers.is_empty()).then(|| ("numbers".to_owned(), numbers.join(" "))));
+        let numbers: Vec<String> = self
+            .numbers()
+            .map(|(name, value)| format!("{name}={value}"))
+            .collect();
+        rule.annotations
+            .extend((!numbers.is_empty()).then(|| ("numbers".to_owned(), numbers.join(" "))));
         rule
     }
 }
 
 /// Selects the alerts that ship with one severity and fire with another, or the same.
 fn severity_matchers(shipped: &str, severity: &str) -> String {
-    format!("severity=\"{severity}\",{DEFAULT_SEVERITY}=\"{}\"", if shipped == severity { "" } else { shipped })
+    format!(
+        "severity=\"{severity}\",{DEFAULT_SEVERITY}=\"{}\"",
+        if shipped == severity { "" } else { shipped }
+    )
 }

@@ -1,10 +1,12 @@
 //! Makes the rule files for Prometheus from `rules/source`.
 //!
-//! Prometheus ends an alert when its expression finds nothing, whether the fault is over or its data is missing. So the source of an
-//! alert also says which data shows health, and the generated rules keep the alert firing until that data is there.
-//! `rules/source/README.md` describes the format and the recorded series.
+//! Prometheus ends an alert when its expression finds nothing, whether the fault is over or its
+//! data is missing. So the source of an alert also says which data shows health, and the generated
+//! rules keep the alert firing until that data is there. `rules/source/README.md` describes the
+//! format and the recorded series.
 //!
-//! A user's [`settings`] change the rules with the help of the [`catalogue`]; [`custom`] makes those files.
+//! A user's [`settings`] change the rules with the help of the [`catalogue`]; [`custom`] makes
+//! those files.
 
 mod alert;
 pub mod catalogue;
@@ -39,14 +41,19 @@ const HEADER: &str = "\
 /// The rule file for the text of a source file.
 ///
 /// # Errors
-/// The text is not a source file, or an alert in it is incomplete or uses a name that it does not define.
+/// The text is not a source file, or an alert in it is incomplete or uses a name that it does not
+/// define.
 pub fn compile(source: &str) -> Result<String> {
     let source: source::File = yaml_serde::from_str(source)?;
     let groups = source.groups.iter().map(group).collect::<Result<_>>()?;
-    Ok(format!("{HEADER}{}", yaml_serde::to_string(&File { groups })?))
+    Ok(format!(
+        "{HEADER}{}",
+        yaml_serde::to_string(&File { groups })?
+    ))
 }
 
-/// The path and the text of each rule file in the folder `rules`, for the sources in `rules/source`, and of their catalogue.
+/// The path and the text of each rule file in the folder `rules`, for the sources in
+/// `rules/source`, and of their catalogue.
 ///
 /// # Errors
 /// A source cannot be read, or [`compile`] refuses it.
@@ -56,11 +63,24 @@ pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
     for set in SETS {
         for entry in fs::read_dir(rules.join("source").join(set))? {
             let source = entry?;
-            if source.path().extension().is_some_and(|ending| ending == "yaml") {
+            if source
+                .path()
+                .extension()
+                .is_some_and(|ending| ending == "yaml")
+            {
                 let text = fs::read_to_string(source.path())?;
-                let name = source.path().file_stem().unwrap_or_default().display().to_string();
-                let text = catalogue.add(set, &name, &text).and_then(|()| compile(&text));
-                let text = text.with_context(|| format!("rules/source/{set}/{}", source.file_name().display()))?;
+                let name = source
+                    .path()
+                    .file_stem()
+                    .unwrap_or_default()
+                    .display()
+                    .to_string();
+                let text = catalogue
+                    .add(set, &name, &text)
+                    .and_then(|()| compile(&text));
+                let text = text.with_context(|| {
+                    format!("rules/source/{set}/{}", source.file_name().display())
+                })?;
                 files.push((rules.join(set).join(source.file_name()), text));
             }
         }
@@ -72,19 +92,34 @@ pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
 fn group(group: &source::Group) -> Result<Group> {
     let (mut checks, mut alerts) = (Vec::new(), Vec::new());
     for name in &group.recorded {
-        let term = group.terms.get(name).with_context(|| format!("`recorded` names no term: {name}"))?;
+        let term = group
+            .terms
+            .get(name)
+            .with_context(|| format!("`recorded` names no term: {name}"))?;
         let expr = compact::lists(&template::Names::new(group.all_terms()).expression(term)?);
-        checks.push(Rule { record: Some(format!("{}{name}", source::TERM)), expr, ..Rule::default() });
+        checks.push(Rule {
+            record: Some(format!("{}{name}", source::TERM)),
+            expr,
+            ..Rule::default()
+        });
     }
     for alert in &group.rules {
-        let (check, rule) =
-            alert::rules(group, alert, &alert::Values::of(alert)).with_context(|| alert.name.clone())?;
+        let (check, rule) = alert::rules(group, alert, &alert::Values::of(alert))
+            .with_context(|| alert.name.clone())?;
         checks.extend(check);
         alerts.push(rule);
     }
     let memory = memory::Memory::of(&group.name)?;
-    let rules = memory.before.into_iter().chain(checks).chain(removal::rule(group)?).chain(memory.after);
-    Ok(Group { name: group.name.clone(), rules: rules.chain(alerts).collect() })
+    let rules = memory
+        .before
+        .into_iter()
+        .chain(checks)
+        .chain(removal::rule(group)?)
+        .chain(memory.after);
+    Ok(Group {
+        name: group.name.clone(),
+        rules: rules.chain(alerts).collect(),
+    })
 }
 
 #[cfg(test)]
@@ -93,7 +128,9 @@ mod tests {
 
     fn with(keys: &str) -> Result<String> {
         let alert = "alert: Hot, labels: {severity: warning}, annotations: {summary: 'above ${limit} for ${for}'}";
-        compile(&format!("groups: [{{name: g, terms: {{hot: 't > ${{limit}}'}}, rules: [{{{alert}, {keys}}}]}}]"))
+        compile(&format!(
+            "groups: [{{name: g, terms: {{hot: 't > ${{limit}}'}}, rules: [{{{alert}, {keys}}}]}}]"
+        ))
     }
 
     fn error(keys: &str) -> String {
@@ -102,7 +139,9 @@ mod tests {
 
     #[test]
     fn a_number_reaches_the_expression_and_the_texts() {
-        let rules = with("numbers: {limit: 77.5}, for: 2h, expr: '${hot}', identity: [], healthy: t").unwrap();
+        let rules =
+            with("numbers: {limit: 77.5}, for: 2h, expr: '${hot}', identity: [], healthy: t")
+                .unwrap();
         for part in ["t > 77.5", "above 77.5 for 2 hours", ">= 7200"] {
             assert!(rules.contains(part), "no `{part}` in {rules}");
         }
@@ -125,8 +164,13 @@ mod tests {
     #[test]
     fn mistakes_are_named() {
         assert!(error("expr: t, remembered: false").contains("${limit} is not defined"));
-        assert!(error("numbers: {limit: 1, spare: 2}, expr: t, remembered: false").contains("`spare` is not used"));
-        assert!(error("numbers: {limit: 1}, expr: t, keep_firing_for: 5m").contains("keep_firing_for"));
+        assert!(
+            error("numbers: {limit: 1, spare: 2}, expr: t, remembered: false")
+                .contains("`spare` is not used")
+        );
+        assert!(
+            error("numbers: {limit: 1}, expr: t, keep_firing_for: 5m").contains("keep_firing_for")
+        );
         assert!(error("numbers: {limit: 1}, expr: t, for: 1h30m").contains("1h30m"));
     }
 }

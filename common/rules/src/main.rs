@@ -1,6 +1,10 @@
-//! Writes the rule files of this checkout from `rules/source`, as `cargo xtask generate rules` does.
+//! Writes the rule files of this checkout from `rules/source`, as `cargo xtask generate rules`
+//! does.
 
-#![expect(clippy::disallowed_methods, reason = "reads and writes the files of the checkout")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "reads and writes the files of the checkout"
+)]
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,5 @@
-//! The recording rules that remember the alerts of a group. They are the same in every group, and `memory.yaml` has them.
+//! The recording rules that remember the alerts of a group. They are the same in every group, and
+//! `memory.yaml` has them.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +38,8 @@ pub const RECORDED: &[&str] = &[
     EVIDENCE,
 ];
 
-/// The longest outage of Prometheus that an alert outlasts. Each evaluation reads this much of the series of the open alerts.
+/// The longest outage of Prometheus that an alert outlasts. Each evaluation reads this much of the
+/// series of the open alerts.
 pub(crate) const MEMORY: &str = "1d";
 /// The labels that identify an alert in all of these series.
 pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
@@ -57,12 +59,18 @@ impl Memory {
     pub(crate) fn of(group: &str) -> Result<Memory> {
         let mut memory: Memory = yaml_serde::from_str(include_str!("memory.yaml"))?;
         let moved = MOVED.join("|");
-        let built_in = [("name", group), ("memory", MEMORY), ("alert", KEY), ("moved_names", &moved)];
+        let built_in = [
+            ("name", group),
+            ("memory", MEMORY),
+            ("alert", KEY),
+            ("moved_names", &moved),
+        ];
         let built_in = built_in.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let mut names = Names::new(memory.terms.clone().into_iter().chain(built_in));
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
             rule.expr = compact::two_lines(&names.expression(&rule.expr)?);
-            rule.labels.insert("alert_group".to_owned(), group.to_owned());
+            rule.labels
+                .insert("alert_group".to_owned(), group.to_owned());
         }
         Ok(memory)
     }

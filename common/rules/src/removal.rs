@@ -1,4 +1,5 @@
-//! The rule of a group that finds the open alerts whose thing was removed. Alerts with the same sign of that share one clause.
+//! The rule of a group that finds the open alerts whose thing was removed. Alerts with the same
+//! sign of that share one clause.
 
 use std::collections::BTreeMap;
 
@@ -22,16 +23,29 @@ pub(crate) fn rule(group: &Group) -> Result<Option<Rule>> {
             shared.entry(clause).or_default().push(alert);
         }
     }
-    let clause = |(clause, alerts): (&String, &Vec<&Alert>)| clause.replace(OPEN, &selector(group, alerts));
+    let clause =
+        |(clause, alerts): (&String, &Vec<&Alert>)| clause.replace(OPEN, &selector(group, alerts));
     let expr = compact::two_lines(&shared.iter().map(clause).collect::<Vec<_>>().join("\nor "));
-    let labels =
-        [("alert_state".to_owned(), "removed".to_owned()), ("alert_group".to_owned(), group.name.clone())].into();
-    Ok((!shared.is_empty()).then(|| Rule { record: Some(CHECK.to_owned()), expr, labels, ..Rule::default() }))
+    let labels = [
+        ("alert_state".to_owned(), "removed".to_owned()),
+        ("alert_group".to_owned(), group.name.clone()),
+    ]
+    .into();
+    Ok((!shared.is_empty()).then(|| Rule {
+        record: Some(CHECK.to_owned()),
+        expr,
+        labels,
+        ..Rule::default()
+    }))
 }
 
 fn clauses(group: &Group, alert: &Alert) -> Result<Vec<String>> {
     let identity = alert.identity.as_deref().unwrap_or_default();
-    let mut names = Names::new(group.all_terms().chain([("open".to_owned(), OPEN.to_owned())]));
+    let mut names = Names::new(
+        group
+            .all_terms()
+            .chain([("open".to_owned(), OPEN.to_owned())]),
+    );
     let mut clauses = Vec::new();
     for text in group.removed.iter().chain(&alert.removed) {
         for sign in names.expression(text)?.split(&format!("\nor {OPEN} and ")) {
@@ -52,14 +66,23 @@ fn selector(group: &Group, alerts: &[&Alert]) -> String {
     if alerts.len() == group.rules.len() {
         return format!("{CURRENT}{{alert_group=\"{}\"}}", group.name);
     }
-    let has_every_severity =
-        |alert: &&Alert| alerts.iter().filter(|one| one.name == alert.name).count() == group.severities(alert);
-    let (whole, single): (Vec<&Alert>, Vec<&Alert>) = alerts.iter().copied().partition(has_every_severity);
+    let has_every_severity = |alert: &&Alert| {
+        alerts.iter().filter(|one| one.name == alert.name).count() == group.severities(alert)
+    };
+    let (whole, single): (Vec<&Alert>, Vec<&Alert>) =
+        alerts.iter().copied().partition(has_every_severity);
     let mut names: Vec<&str> = whole.iter().map(|alert| alert.name.as_str()).collect();
     names.dedup();
-    let mut selectors: Vec<String> = single.iter().map(|alert| own(CURRENT, group, alert)).collect();
+    let mut selectors: Vec<String> = single
+        .iter()
+        .map(|alert| own(CURRENT, group, alert))
+        .collect();
     if !names.is_empty() {
         selectors.push(format!("{CURRENT}{{alertname=~\"{}\"}}", names.join("|")));
     }
-    if selectors.len() == 1 { selectors.concat() } else { format!("({})", selectors.join(" or ")) }
+    if selectors.len() == 1 {
+        selectors.concat()
+    } else {
+        format!("({})", selectors.join(" or "))
+    }
 }

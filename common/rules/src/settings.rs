@@ -71,7 +71,11 @@ impl Settings {
     /// Whether an alert is on without a setting of its own.
     #[must_use]
     pub fn includes(&self, alert: &Alert) -> bool {
-        alert.set == "essential" || self.files.get(&alert.set).is_some_and(|files| files.contains(&alert.file))
+        alert.set == "essential"
+            || self
+                .files
+                .get(&alert.set)
+                .is_some_and(|files| files.contains(&alert.file))
     }
 
     /// The cases of an alert. The last one is for all that no setting names.
@@ -81,7 +85,10 @@ impl Settings {
         let all = self.alerts.get(name).unwrap_or(&nothing);
         let mut cases = Vec::new();
         for host in scopes(all.hosts.keys()) {
-            let of_host = host.name().and_then(|name| all.hosts.get(name)).unwrap_or(&nothing);
+            let of_host = host
+                .name()
+                .and_then(|name| all.hosts.get(name))
+                .unwrap_or(&nothing);
             for subject in scopes(all.subjects.keys().chain(of_host.subjects.keys())) {
                 let of_subject = [all, of_host].map(|parent| parent.subjects.get(subject.name()?));
                 let mut values = Values::default();
@@ -89,8 +96,15 @@ impl Settings {
                     .into_iter()
                     .chain(of_subject.into_iter().flatten())
                     .for_each(|one| values.add(&one.values));
-                let is_on = values.enabled.unwrap_or(self.includes(alert) || values.changes_something());
-                cases.push(Case { host: host.clone(), subject, is_on, values });
+                let is_on = values
+                    .enabled
+                    .unwrap_or(self.includes(alert) || values.changes_something());
+                cases.push(Case {
+                    host: host.clone(),
+                    subject,
+                    is_on,
+                    values,
+                });
             }
         }
         cases
@@ -98,15 +112,28 @@ impl Settings {
 }
 
 fn scopes<'a>(names: impl Iterator<Item = &'a String>) -> Vec<Scope> {
-    let names: Vec<String> = names.cloned().collect::<BTreeSet<_>>().into_iter().collect();
-    names.clone().into_iter().map(Scope::Named).chain([Scope::Others(names)]).collect()
+    let names: Vec<String> = names
+        .cloned()
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .collect();
+    names
+        .clone()
+        .into_iter()
+        .map(Scope::Named)
+        .chain([Scope::Others(names)])
+        .collect()
 }
 
 impl Scope {
     /// The name, if it is one.
     #[must_use]
     pub fn name(&self) -> Option<&str> {
-        if let Scope::Named(name) = self { Some(name) } else { None }
+        if let Scope::Named(name) = self {
+            Some(name)
+        } else {
+            None
+        }
     }
 }
 
@@ -130,13 +157,23 @@ impl Case {
     #[must_use]
     pub fn words(&self, alert: &Alert) -> String {
         let numbers = alert.numbers.iter();
-        let numbers =
-            numbers.filter_map(|(name, number)| Some(format!("{} {}", self.values.numbers.get(name)?, number.unit)));
+        let numbers = numbers.filter_map(|(name, number)| {
+            Some(format!(
+                "{} {}",
+                self.values.numbers.get(name)?,
+                number.unit
+            ))
+        });
         let wait = self.values.wait.map(|wait| match wait {
             0 => "no waiting time".to_owned(),
             wait => format!("for {}", Span(wait).words()),
         });
-        match numbers.chain(wait).chain(self.values.severity.clone()).collect::<Vec<_>>().join(", ") {
+        match numbers
+            .chain(wait)
+            .chain(self.values.severity.clone())
+            .collect::<Vec<_>>()
+            .join(", ")
+        {
             _ if !self.is_on => "off".to_owned(),
             words if words.is_empty() => "default".to_owned(),
             words => words,
@@ -144,11 +181,14 @@ impl Case {
     }
 }
 
-/// Whether a host's name in the settings means this value of `instance`: `odin` is also `Odin.lan` and `odin:19134`.
+/// Whether a host's name in the settings means this value of `instance`: `odin` is also `Odin.lan`
+/// and `odin:19134`.
 #[must_use]
 pub fn names_host(name: &str, instance: &str) -> bool {
     let (name, instance) = (name.to_ascii_lowercase(), instance.to_ascii_lowercase());
-    instance.strip_prefix(&name).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', ':']))
+    instance
+        .strip_prefix(&name)
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', ':']))
 }
 
 #[cfg(test)]
@@ -156,25 +196,58 @@ mod tests {
     use super::*;
 
     fn setting(enabled: Option<bool>, wait: Option<u64>) -> Setting {
-        Setting { values: Values { enabled, wait, ..Values::default() }, ..Setting::default() }
+        Setting {
+            values: Values {
+                enabled,
+                wait,
+                ..Values::default()
+            },
+            ..Setting::default()
+        }
     }
 
     fn cases(set: &str, setting: Setting) -> Vec<String> {
-        let alert = Alert { set: set.to_owned(), ..Alert::default() };
-        let settings = Settings { alerts: [("A".to_owned(), setting)].into(), ..Settings::default() };
+        let alert = Alert {
+            set: set.to_owned(),
+            ..Alert::default()
+        };
+        let settings = Settings {
+            alerts: [("A".to_owned(), setting)].into(),
+            ..Settings::default()
+        };
         let line = |case: Case| {
-            format!("{} {} {}", case.host.name().unwrap_or("*"), case.subject.name().unwrap_or("*"), case.words(&alert))
+            format!(
+                "{} {} {}",
+                case.host.name().unwrap_or("*"),
+                case.subject.name().unwrap_or("*"),
+                case.words(&alert)
+            )
         };
         settings.cases("A", &alert).into_iter().map(line).collect()
     }
 
     #[test]
     fn the_most_specific_setting_wins_for_each_key() {
-        let odin = Setting { subjects: [("usb".to_owned(), setting(None, Some(4)))].into(), ..setting(None, Some(2)) };
-        let hosts = [("odin".to_owned(), odin), ("pi".to_owned(), setting(Some(false), None))].into();
+        let odin = Setting {
+            subjects: [("usb".to_owned(), setting(None, Some(4)))].into(),
+            ..setting(None, Some(2))
+        };
+        let hosts = [
+            ("odin".to_owned(), odin),
+            ("pi".to_owned(), setting(Some(false), None)),
+        ]
+        .into();
         let subjects = [("tank".to_owned(), setting(None, Some(3)))].into();
         assert_eq!(
-            cases("essential", Setting { hosts, subjects, ..setting(None, Some(1)) }).join("; "),
+            cases(
+                "essential",
+                Setting {
+                    hosts,
+                    subjects,
+                    ..setting(None, Some(1))
+                }
+            )
+            .join("; "),
             "odin tank for 3 s; odin usb for 4 s; odin * for 2 s; pi tank off; pi * off; * tank for 3 s; * * for 1 s"
         );
     }
@@ -182,12 +255,25 @@ mod tests {
     #[test]
     fn a_value_switches_an_optional_alert_on_where_it_is_set() {
         let hosts = [("pi".to_owned(), setting(None, Some(2)))].into();
-        assert_eq!(cases("optional", Setting { hosts, ..Setting::default() }), ["pi * for 2 s", "* * off"]);
+        assert_eq!(
+            cases(
+                "optional",
+                Setting {
+                    hosts,
+                    ..Setting::default()
+                }
+            ),
+            ["pi * for 2 s", "* * off"]
+        );
     }
 
     #[test]
     fn a_host_is_named_without_its_domain_and_port() {
-        assert!(["odin", "Odin.lan", "odin:9100", "odin.lan:9100"].iter().all(|instance| names_host("odin", instance)));
+        assert!(
+            ["odin", "Odin.lan", "odin:9100", "odin.lan:9100"]
+                .iter()
+                .all(|instance| names_host("odin", instance))
+        );
         assert!(!names_host("pi-1", "pi-10") && !names_host("10.0.0.1", "10.0.0.14:9100"));
     }
 }

@@ -31,12 +31,19 @@ pub(crate) struct Group {
 impl Group {
     /// What stands for each term: its text, or the name of its series.
     pub(crate) fn all_terms(&self) -> impl Iterator<Item = (String, String)> {
-        self.terms.clone().into_iter().chain(self.recorded.iter().map(|name| (name.clone(), format!("{TERM}{name}"))))
+        self.terms.clone().into_iter().chain(
+            self.recorded
+                .iter()
+                .map(|name| (name.clone(), format!("{TERM}{name}"))),
+        )
     }
 
     /// How many rules have the name of this one.
     pub(crate) fn severities(&self, alert: &Alert) -> usize {
-        self.rules.iter().filter(|one| one.name == alert.name).count()
+        self.rules
+            .iter()
+            .filter(|one| one.name == alert.name)
+            .count()
     }
 }
 
@@ -68,7 +75,8 @@ pub(crate) struct Alert {
     pub(crate) removed: Option<String>,
     /// False for a plain rule of Prometheus, which also works while nothing can be stored.
     pub(crate) remembered: Option<bool>,
-    /// The expression of the alerting rule, for an alert that must not go on while it is only remembered.
+    /// The expression of the alerting rule, for an alert that must not go on while it is only
+    /// remembered.
     pub(crate) fires: Option<String>,
     pub(crate) labels: Labels,
     pub(crate) annotations: BTreeMap<String, String>,
@@ -103,9 +111,18 @@ impl TryFrom<String> for Span {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let seconds = |(unit, seconds): (&str, u64)| text.strip_suffix(unit)?.parse::<u64>().ok()?.checked_mul(seconds);
-        let found = [("s", 1), ("m", 60), ("h", 3600)].into_iter().find_map(seconds);
-        found.map(Span).ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h"))
+        let seconds = |(unit, seconds): (&str, u64)| {
+            text.strip_suffix(unit)?
+                .parse::<u64>()
+                .ok()?
+                .checked_mul(seconds)
+        };
+        let found = [("s", 1), ("m", 60), ("h", 3600)]
+            .into_iter()
+            .find_map(seconds);
+        found
+            .map(Span)
+            .ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h"))
     }
 }
 

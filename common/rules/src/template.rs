@@ -15,7 +15,10 @@ pub(crate) struct Names {
 
 impl Names {
     pub(crate) fn new(values: impl IntoIterator<Item = (String, String)>) -> Self {
-        Self { values: values.into_iter().collect(), used: BTreeSet::new() }
+        Self {
+            values: values.into_iter().collect(),
+            used: BTreeSet::new(),
+        }
     }
 
     pub(crate) fn was_used(&self, name: &str) -> bool {
@@ -36,7 +39,11 @@ impl Names {
         while let Some((before, after)) = rest.split_once("${") {
             let (name, after) = after.split_once('}').context("a `${` is not closed")?;
             ensure!(depth > 0, "${{{name}}} uses itself");
-            let value = self.values.get(name).with_context(|| format!("${{{name}}} is not defined"))?.clone();
+            let value = self
+                .values
+                .get(name)
+                .with_context(|| format!("${{{name}}} is not defined"))?
+                .clone();
             self.used.insert(name.to_owned());
             filled.push_str(before);
             let line = filled.rsplit('\n').next().unwrap_or_default();
@@ -64,12 +71,18 @@ mod tests {
 
     #[test]
     fn terms_keep_their_indentation_and_templates_their_variables() {
-        assert_eq!(names().fill("(\n  ${a}\n) $1 {{ $value }}").unwrap(), "(\n  x\n  or 1\n) $1 {{ $value }}");
+        assert_eq!(
+            names().fill("(\n  ${a}\n) $1 {{ $value }}").unwrap(),
+            "(\n  x\n  or 1\n) $1 {{ $value }}"
+        );
     }
 
     #[test]
     fn a_term_that_uses_itself_is_refused() {
-        assert_eq!(names().fill("${loop}").unwrap_err().to_string(), "${loop} uses itself");
+        assert_eq!(
+            names().fill("${loop}").unwrap_err().to_string(),
+            "${loop} uses itself"
+        );
         assert!(names().fill("${a").is_err());
     }
 }

@@ -1,10 +1,12 @@
 //! Configuration files: YAML as people type it, every key known, every value bounded.
 //!
-//! A configuration struct derives `Deserialize` with `#[serde(deny_unknown_fields, default)]` at every level, and `JsonSchema` for
-//! [`schema`]. Then the error of [`load`] is one sentence with the file, the line, the key and the nearest valid key. Values are typed:
-//! [`Span`] for times, [`Size`] for bytes, [`BaseUrl`] for servers, [`crate::secret::SecretFile`] for secrets.
+//! A configuration struct derives `Deserialize` with `#[serde(deny_unknown_fields, default)]` at
+//! every level, and `JsonSchema` for [`schema`]. Then the error of [`load`] is one sentence with
+//! the file, the line, the key and the nearest valid key. Values are typed: [`Span`] for times,
+//! [`Size`] for bytes, [`BaseUrl`] for servers, [`crate::secret::SecretFile`] for secrets.
 //!
-//! `tree` reads the text, `reader` gives its values to the structs, `mistake` and `syntax` have the words for what is wrong.
+//! `tree` reads the text, `reader` gives its values to the structs, `mistake` and `syntax` have the
+//! words for what is wrong.
 
 mod amounts;
 mod mistake;
@@ -53,10 +55,11 @@ pub enum ConfigError {
     },
 }
 
-/// The configuration file that a program reads: the one that the user named, otherwise the default one if it exists.
+/// The configuration file that a program reads: the one that the user named, otherwise the default
+/// one if it exists.
 ///
-/// A default file that cannot be accessed counts as existing, so that reading it fails: a program must not start with default
-/// values because it may not read its configuration.
+/// A default file that cannot be accessed counts as existing, so that reading it fails: a program
+/// must not start with default values because it may not read its configuration.
 #[must_use]
 pub fn config_file(named: Option<&Path>, usual: &Path) -> Option<PathBuf> {
     let missing = |error: std::io::Error| FailureKind::of_io(&error) == FailureKind::Absent;
@@ -67,8 +70,8 @@ pub fn config_file(named: Option<&Path>, usual: &Path) -> Option<PathBuf> {
     }
 }
 
-/// Reads a configuration file of at most 1 MiB; an empty one gives the defaults. Blocks: call it before the event loop
-/// starts or on a worker.
+/// Reads a configuration file of at most 1 MiB; an empty one gives the defaults. Blocks: call it
+/// before the event loop starts or on a worker.
 ///
 /// # Errors
 /// [`ConfigError`].
@@ -84,15 +87,25 @@ pub fn load<T: DeserializeOwned>(path: &Path) -> Result<T, ConfigError> {
 pub fn parse<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, ConfigError> {
     let text = text.trim_start_matches('\u{feff}');
     let text = if is_empty(text) { "{}" } else { text };
-    let wrong = |(line, message)| ConfigError::Wrong { file: file.to_owned(), line, message };
+    let wrong = |(line, message)| ConfigError::Wrong {
+        file: file.to_owned(),
+        line,
+        message,
+    };
     let mut root = tree::read(text).map_err(|error| wrong(syntax::explain(text, &error)))?;
     reader::read(&root).map_err(|mistake| {
-        let own = || (tree::line(text, &mut root, mistake.node()), mistake.to_string());
+        let own = || {
+            (
+                tree::line(text, &mut root, mistake.node()),
+                mistake.to_string(),
+            )
+        };
         wrong(syntax::copied_from_a_page(text).unwrap_or_else(own))
     })
 }
 
-/// For `deserialize_with`: a key without anything below it switches its section on, with the defaults.
+/// For `deserialize_with`: a key without anything below it switches its section on, with the
+/// defaults.
 ///
 /// # Errors
 /// Those of `T`.
@@ -102,7 +115,10 @@ pub fn with_defaults<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
     Option::deserialize(input).map(|section| Some(section.unwrap_or_default()))
 }
 
-/// Whether a file has only comments. YAML reads that as null, which cannot be deserialized into a struct.
+/// Whether a file has only comments. YAML reads that as null, which cannot be deserialized into a
+/// struct.
 fn is_empty(text: &str) -> bool {
-    text.split(['\n', '\r']).map(str::trim).all(|line| line.is_empty() || line.starts_with('#') || line == "---")
+    text.split(['\n', '\r'])
+        .map(str::trim)
+        .all(|line| line.is_empty() || line.starts_with('#') || line == "---")
 }

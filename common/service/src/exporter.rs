@@ -1,4 +1,5 @@
-//! What the program `gjallarhorn-exporter` needs to know of a role: how it is found, created and set up.
+//! What the program `gjallarhorn-exporter` needs to know of a role: how it is found, created and
+//! set up.
 
 use std::fmt::Debug;
 use std::path::Path;
@@ -14,7 +15,8 @@ use crate::setup::{ConfigFile, Edit, Right, Setup, SetupError, Step};
 
 /// A role before it runs. `exporters/exporter/src/registry.rs` lists the types that implement this.
 ///
-/// `root` is the root folder of the machine to read, and `state` the state folder. All functions may block.
+/// `root` is the root folder of the machine to read, and `state` the state folder. All functions
+/// may block.
 pub trait Exporter {
     /// The role's section of the configuration file.
     type Config: Clone + Debug + Default + PartialEq + DeserializeOwned;
@@ -25,12 +27,14 @@ pub trait Exporter {
     const PORT: u16;
     /// Its metrics.
     const TABLE: &'static [&'static Definition];
-    /// The text of the file with its alert rules. A new role needs none: the program finds a role's alerts by its metrics.
+    /// The text of the file with its alert rules. A new role needs none: the program finds a role's
+    /// alerts by its metrics.
     const RULES: &'static str = "groups: []";
-    /// Whether the role runs only because of its section in the configuration. If not, a role that was found once is expected from
-    /// then on.
+    /// Whether the role runs only because of its section in the configuration. If not, a role that
+    /// was found once is expected from then on.
     const IS_CONFIGURED: bool = false;
-    /// The main function of its child process, if it has one. Gets the arguments after the hidden verb `NAME-child`.
+    /// The main function of its child process, if it has one. Gets the arguments after the hidden
+    /// verb `NAME-child`.
     const CHILD: Option<ChildMain> = None;
     /// What `discover NAME` prints, if the role needs a configuration.
     const PROPOSE: Propose<Self::Config> = None;
@@ -45,13 +49,22 @@ pub trait Exporter {
     ///
     /// # Errors
     /// Any failure stops the program.
-    fn build(config: &Self::Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure>;
+    fn build(
+        config: &Self::Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure>;
 
-    /// First in `setup`: proposes lines for the role's section, and returns the new file if the user wants them.
+    /// First in `setup`: proposes lines for the role's section, and returns the new file if the
+    /// user wants them.
     ///
     /// # Errors
     /// The terminal cannot be used.
-    fn configure(file: &ConfigFile<'_, Self::Config>, setup: &mut Setup<'_>) -> Result<Option<Edit>, SetupError> {
+    fn configure(
+        file: &ConfigFile<'_, Self::Config>,
+        setup: &mut Setup<'_>,
+    ) -> Result<Option<Edit>, SetupError> {
         let _ = (file, setup);
         Ok(None)
     }
@@ -62,7 +75,8 @@ pub trait Exporter {
         Vec::new()
     }
 
-    /// Last in `setup`, and also in `setup --undo`: tells the user what else has to change on the host, and returns it.
+    /// Last in `setup`, and also in `setup --undo`: tells the user what else has to change on the
+    /// host, and returns it.
     ///
     /// # Errors
     /// A file cannot be read, or the host lacks something that the user asked for.
@@ -71,14 +85,16 @@ pub trait Exporter {
         Ok(Vec::new())
     }
 
-    /// After `setup`: advice for a line of `explain` that says `denied`, unless the line has its own.
+    /// After `setup`: advice for a line of `explain` that says `denied`, unless the line has its
+    /// own.
     fn advice(denied: &str) -> Option<String> {
         let _ = denied;
         None
     }
 }
 
-/// Defines the names that the module `exporter` of a role had in release 0.2.0, for the type that implements [`Exporter`].
+/// Defines the names that the module `exporter` of a role had in release 0.2.0, for the type that
+/// implements [`Exporter`].
 #[doc(hidden)]
 #[macro_export]
 macro_rules! deprecated_role_names {

@@ -66,7 +66,12 @@ impl Failure {
     /// A failure without a cause.
     #[must_use]
     pub fn new(kind: FailureKind, doing: &'static str, what: impl Into<String>) -> Failure {
-        Failure { kind, doing, what: what.into(), source: None }
+        Failure {
+            kind,
+            doing,
+            what: what.into(),
+            source: None,
+        }
     }
 
     /// Adds the cause: an error or a text.
@@ -89,7 +94,12 @@ impl Failure {
     /// A failure of the operating system at a path.
     #[must_use]
     pub fn io(doing: &'static str, path: &Path, error: io::Error) -> Failure {
-        Failure::new(FailureKind::of_io(&error), doing, path.display().to_string()).because(error)
+        Failure::new(
+            FailureKind::of_io(&error),
+            doing,
+            path.display().to_string(),
+        )
+        .because(error)
     }
 
     /// A device that could not be opened, with what permits it.
@@ -142,7 +152,10 @@ mod tests {
             failed(Errno::EPERM),
             "open /dev/zfs: denied: Operation not permitted (os error 1); a container must be privileged, or get this device passed in"
         );
-        assert!(failed(Errno::EACCES).ends_with("(os error 13); only the owner and the group of the device may"));
+        assert!(
+            failed(Errno::EACCES)
+                .ends_with("(os error 13); only the owner and the group of the device may")
+        );
         assert!(failed(Errno::ENOENT).ends_with("(os error 2)"));
     }
 }

@@ -27,8 +27,8 @@ gjallarhorn_metrics::families! {
     pub ROLE_ACTIVE = gauge "gjallarhorn_role_active" None [role];
     /// Whether the last attempt to read the source gave data (1) or not (0).
     pub SOURCE_UP = gauge "gjallarhorn_source_up" None [role, source, item];
-    /// State of the source after its last attempt, in the label `state`; the value is 1. Other states have a series only with
-    /// `old-metric-labels`.
+    /// State of the source after its last attempt, in the label `state`; the value is 1. Other
+    /// states have a series only with `old-metric-labels`.
     pub SOURCE_STATE = gauge "gjallarhorn_source_state" None [role, source, item, state: STATES];
     /// When the source last gave data, in seconds since 1970 UTC.
     pub SOURCE_LAST_SUCCESS = gauge "gjallarhorn_source_last_success_timestamp_seconds" Seconds [role, source, item];
@@ -36,20 +36,23 @@ gjallarhorn_metrics::families! {
     pub SOURCE_INTERVAL = gauge "gjallarhorn_source_interval_seconds" Seconds [role, source, item];
     /// How long the last finished attempt took.
     pub SOURCE_DURATION = gauge "gjallarhorn_source_duration_seconds" Seconds [role, source, item];
-    /// For how long a running attempt has been stuck beyond its deadline, counted from its start; 0 if none is.
+    /// For how long a running attempt has been stuck beyond its deadline, counted from its start; 0
+    /// if none is.
     pub SOURCE_BLOCKED = gauge "gjallarhorn_source_blocked_seconds" Seconds [role, source, item];
     /// Failed attempts since the program started. Why the last one failed is the state.
     pub SOURCE_ERRORS = counter "gjallarhorn_source_errors_total" None [role, source, item];
-    /// Samples left out of the last page: over the role's limit, outside the family's table, or twice.
+    /// Samples left out of the last page: over the role's limit, outside the family's table, or
+    /// twice.
     pub SERIES_DROPPED = gauge "gjallarhorn_series_dropped" None [role];
-    /// Series of the metric in the label `family` that were left out of the last page because the role has more than its limit. No
-    /// series if there are none.
+    /// Series of the metric in the label `family` that were left out of the last page because the
+    /// role has more than its limit. No series if there are none.
     pub SERIES_LEFT_OUT = gauge "gjallarhorn_series_left_out" None [role, family];
     /// Things the source showed in a layout this version does not know, at its last attempt.
     pub UNKNOWN_LAYOUT = gauge "gjallarhorn_unknown_layout" None [role, source];
 }
 
-/// What `old-metric-labels` serves in place of the families with the same names. Both together would double every sum.
+/// What `old-metric-labels` serves in place of the families with the same names. Both together
+/// would double every sum.
 pub mod old_labels {
     use crate::FailureKind;
 

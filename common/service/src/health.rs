@@ -1,7 +1,8 @@
 //! The health of every source that a program reads: up or not, since when, and why it failed.
 //!
-//! The metrics `gjallarhorn_source_…` and `gjallarhorn_role_…` are made here. A source has one row, and one more for each of
-//! its items. A row stays until the role removes the item with [`Health::retire`].
+//! The metrics `gjallarhorn_source_…` and `gjallarhorn_role_…` are made here. A source has one row,
+//! and one more for each of its items. A row stays until the role removes the item with
+//! [`Health::retire`].
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -61,7 +62,8 @@ struct Row {
     last_success: Option<Timestamp>,
     took: Option<Duration>,
     blocked_since: Option<Timestamp>,
-    /// Whether the next attempt is late because it has no thread. It stays so until that attempt ends.
+    /// Whether the next attempt is late because it has no thread. It stays so until that attempt
+    /// ends.
     is_waiting: bool,
     /// The error of the last attempt; empty if it succeeded.
     error: String,
@@ -84,7 +86,8 @@ pub struct SourceReport {
     pub last_success: Option<Timestamp>,
     /// Since when an attempt to read it hangs; `None` if none does.
     pub blocked_since: Option<Timestamp>,
-    /// The error of the last attempt; empty if it succeeded, or if there is nothing to add to the state.
+    /// The error of the last attempt; empty if it succeeded, or if there is nothing to add to the
+    /// state.
     pub error: String,
 }
 
@@ -92,12 +95,18 @@ impl Health {
     /// An empty table. `version` is that of the program, for `gjallarhorn_build_info`.
     #[must_use]
     pub fn new(version: &str) -> Health {
-        let table = Table { version: version.to_owned(), ..Table::default() };
-        Health { table: Arc::new(Mutex::new(table)) }
+        let table = Table {
+            version: version.to_owned(),
+            ..Table::default()
+        };
+        Health {
+            table: Arc::new(Mutex::new(table)),
+        }
     }
 
-    /// The row of a source or of one of its items. The first call adds it, with all error counters at 0. `interval` is how
-    /// often it is read in the background, `None` if it is read at each scrape.
+    /// The row of a source or of one of its items. The first call adds it, with all error counters
+    /// at 0. `interval` is how often it is read in the background, `None` if it is read at each
+    /// scrape.
     #[must_use]
     pub fn source(
         &self,
@@ -106,37 +115,63 @@ impl Health {
         item: &str,
         interval: Option<Duration>,
     ) -> SourceHandle {
-        let key = Key { role, source, item: item.to_owned() };
+        let key = Key {
+            role,
+            source,
+            item: item.to_owned(),
+        };
         let mut table = self.lock();
-        let Table { sources, unknown_layouts, .. } = &mut *table;
+        let Table {
+            sources,
+            unknown_layouts,
+            ..
+        } = &mut *table;
         let new = || {
             unknown_layouts.entry((role, source)).or_default();
             Row::default()
         };
         sources.entry(key.clone()).or_insert_with(new).interval = interval;
         drop(table);
-        SourceHandle { health: self.clone(), key }
+        SourceHandle {
+            health: self.clone(),
+            key,
+        }
     }
 
-    /// Selects the labels of the first release: [`families::old_labels`], and a series for every state of a source.
+    /// Selects the labels of the first release: [`families::old_labels`], and a series for every
+    /// state of a source.
     pub fn set_old_labels(&self, old_labels: bool) {
         self.lock().old_labels = old_labels;
     }
 
     /// Removes an item that no longer exists.
     pub fn retire(&self, role: &'static str, source: &'static str, item: &str) {
-        self.lock().sources.remove(&Key { role, source, item: item.to_owned() });
+        self.lock().sources.remove(&Key {
+            role,
+            source,
+            item: item.to_owned(),
+        });
     }
 
     /// Removes the items of a source for which `is_present` returns false.
-    pub(crate) fn retain(&self, role: &'static str, source: &'static str, is_present: impl Fn(&str) -> bool) {
-        self.lock().sources.retain(|key, _| key.role != role || key.source != source || is_present(&key.item));
+    pub(crate) fn retain(
+        &self,
+        role: &'static str,
+        source: &'static str,
+        is_present: impl Fn(&str) -> bool,
+    ) {
+        self.lock()
+            .sources
+            .retain(|key, _| key.role != role || key.source != source || is_present(&key.item));
     }
 
     /// Sets how often a source and its items are read in the background.
     pub(crate) fn read_every(&self, role: &'static str, source: &'static str, interval: Duration) {
         let mut table = self.lock();
-        let rows = table.sources.iter_mut().filter(|(key, _)| key.role == role && key.source == source);
+        let rows = table
+            .sources
+            .iter_mut()
+            .filter(|(key, _)| key.role == role && key.source == source);
         rows.for_each(|(_, row)| row.interval = Some(interval));
     }
 
@@ -144,7 +179,10 @@ impl Health {
     #[must_use]
     pub fn role(&self, role: &'static str) -> RoleHandle {
         self.lock().roles.entry(role).or_default();
-        RoleHandle { health: self.clone(), role }
+        RoleHandle {
+            health: self.clone(),
+            role,
+        }
     }
 
     /// Sets how many parts of `source` had a layout that this version cannot read.
@@ -180,19 +218,28 @@ impl Health {
 
     /// The families of which a role had series over its limit on the last page, and how many.
     pub(crate) fn left_out(&self, role: &str) -> BTreeMap<&'static str, usize> {
-        self.lock().roles.get(role).map(|row| row.left_out.clone()).unwrap_or_default()
+        self.lock()
+            .roles
+            .get(role)
+            .map(|row| row.left_out.clone())
+            .unwrap_or_default()
     }
 
-    /// Marks a source as blocked if an attempt to read it has exceeded its deadline. No thread waits for such an attempt, so
-    /// this is checked each time the table is read.
+    /// Marks a source as blocked if an attempt to read it has exceeded its deadline. No thread
+    /// waits for such an attempt, so this is checked each time the table is read.
     fn mark_overdue(&self, now: Timestamp) {
         let overdue = |(key, row): (&Key, &Row)| {
             let (since, deadline) = row.running?;
-            (now.since(since) > deadline && row.blocked_since != Some(since)).then(|| (key.clone(), since))
+            (now.since(since) > deadline && row.blocked_since != Some(since))
+                .then(|| (key.clone(), since))
         };
         let overdue: Vec<_> = self.lock().sources.iter().filter_map(overdue).collect();
         for (key, since) in overdue {
-            SourceHandle { health: self.clone(), key }.blocked_since(since);
+            SourceHandle {
+                health: self.clone(),
+                key,
+            }
+            .blocked_since(since);
         }
     }
 
@@ -215,7 +262,10 @@ impl Table {
             }
         }
         for (key, row) in &self.sources {
-            let (at, blocked_since) = ([key.role, key.source, &key.item], self.blocked_since(key, row));
+            let (at, blocked_since) = (
+                [key.role, key.source, &key.item],
+                self.blocked_since(key, row),
+            );
             row.samples(at, blocked_since, now, &mut out);
             row.state_and_errors(at, row.state(blocked_since), self.old_labels, &mut out);
         }
@@ -225,10 +275,16 @@ impl Table {
         out.finish()
     }
 
-    /// Since when a source is blocked. While the source as a whole is blocked, so are its items, because they cannot be read.
+    /// Since when a source is blocked. While the source as a whole is blocked, so are its items,
+    /// because they cannot be read.
     fn blocked_since(&self, key: &Key, row: &Row) -> Option<Timestamp> {
-        let whole = Key { role: key.role, source: key.source, item: String::new() };
-        row.blocked_since.or_else(|| self.sources.get(&whole)?.blocked_since)
+        let whole = Key {
+            role: key.role,
+            source: key.source,
+            item: String::new(),
+        };
+        row.blocked_since
+            .or_else(|| self.sources.get(&whole)?.blocked_since)
     }
 }
 
@@ -241,11 +297,22 @@ impl Row {
         if self.is_waiting {
             return Some(families::WAITING);
         }
-        self.outcome.map(|outcome| outcome.map_or_else(FailureKind::word, |()| "ok"))
+        self.outcome
+            .map(|outcome| outcome.map_or_else(FailureKind::word, |()| "ok"))
     }
 
-    fn samples(&self, at: [&str; 3], blocked_since: Option<Timestamp>, now: Timestamp, out: &mut SnapshotBuilder) {
-        out.push_some(&families::SOURCE_UP, at, self.state(blocked_since).map(|state| state == "ok"));
+    fn samples(
+        &self,
+        at: [&str; 3],
+        blocked_since: Option<Timestamp>,
+        now: Timestamp,
+        out: &mut SnapshotBuilder,
+    ) {
+        out.push_some(
+            &families::SOURCE_UP,
+            at,
+            self.state(blocked_since).map(|state| state == "ok"),
+        );
         let last_success = self.last_success.map(Timestamp::unix_seconds);
         out.push_some(&families::SOURCE_LAST_SUCCESS, at, last_success);
         out.push_some(&families::SOURCE_INTERVAL, at, self.interval);
@@ -254,19 +321,35 @@ impl Row {
         out.push(&families::SOURCE_BLOCKED, at, blocked);
     }
 
-    fn state_and_errors(&self, at: [&str; 3], state: Option<&str>, old_labels: bool, out: &mut SnapshotBuilder) {
+    fn state_and_errors(
+        &self,
+        at: [&str; 3],
+        state: Option<&str>,
+        old_labels: bool,
+        out: &mut SnapshotBuilder,
+    ) {
         let [role, source, item] = at;
         match state {
-            Some(state) if old_labels => out.push_states(&families::SOURCE_STATE, [role, source, item, ""], state),
+            Some(state) if old_labels => {
+                out.push_states(&families::SOURCE_STATE, [role, source, item, ""], state)
+            }
             Some(state) => out.push(&families::SOURCE_STATE, [role, source, item, state], 1_u64),
             None => {}
         }
         if old_labels {
             for (reason, count) in FailureKind::WORDS.iter().zip(self.errors) {
-                out.push(&families::old_labels::SOURCE_ERRORS, [role, source, item, reason], count);
+                out.push(
+                    &families::old_labels::SOURCE_ERRORS,
+                    [role, source, item, reason],
+                    count,
+                );
             }
         } else {
-            out.push(&families::SOURCE_ERRORS, at, self.errors.iter().sum::<u64>());
+            out.push(
+                &families::SOURCE_ERRORS,
+                at,
+                self.errors.iter().sum::<u64>(),
+            );
         }
     }
 }

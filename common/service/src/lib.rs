@@ -1,12 +1,14 @@
-//! What every program needs: HTTP, polls, bounded readers, child processes, self-health, configuration, logs, signals.
+//! What every program needs: HTTP, polls, bounded readers, child processes, self-health,
+//! configuration, logs, signals.
 //!
-//! This crate contains no code for pools, sensors or alerts. Start reading at [`program`] (a whole service), then [`exporter`]
-//! (how a role is found, created and set up), [`role`] (what it declares),
-//! [`results`] (the samples that it has read), [`roles`] (the threads that run it) and [`http`] (what
-//! is served). [`testing`] runs a role in a test.
+//! This crate contains no code for pools, sensors or alerts. Start reading at [`program`] (a whole
+//! service), then [`exporter`] (how a role is found, created and set up), [`role`] (what it
+//! declares), [`results`] (the samples that it has read), [`roles`] (the threads that run it) and
+//! [`http`] (what is served). [`testing`] runs a role in a test.
 //!
-//! Two rules hold everywhere. Every wait has a deadline and every read has a byte limit. The event loop is one thread that
-//! never reads a file: a call that can block runs on a [`worker::Worker`] with a deadline.
+//! Two rules hold everywhere. Every wait has a deadline and every read has a byte limit. The event
+//! loop is one thread that never reads a file: a call that can block runs on a [`worker::Worker`]
+//! with a deadline.
 //!
 //! # A role
 //!
@@ -111,8 +113,8 @@ pub use clock::Timestamp;
 pub use failure::{Failure, FailureKind};
 pub use gjallarhorn_metrics::label_values;
 
-/// Locks a mutex, also if another thread panicked while it held the lock. The values that we share are valid at any time, and
-/// one bug must not stop every thread that uses them.
+/// Locks a mutex, also if another thread panicked while it held the lock. The values that we share
+/// are valid at any time, and one bug must not stop every thread that uses them.
 pub fn lock<T: ?Sized>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -1,8 +1,9 @@
 //! Logs: one line per event on standard error, logfmt or JSON.
 //!
-//! Writing a line can block: standard error may be a pipe to journald, whose disk may be the one that hangs. Therefore a thread
-//! of its own writes the lines from a bounded queue. When the queue is full, lines are dropped and the next line says how many.
-//! Spans of `tracing` are not supported.
+//! Writing a line can block: standard error may be a pipe to journald, whose disk may be the one
+//! that hangs. Therefore a thread of its own writes the lines from a bounded queue. When the queue
+//! is full, lines are dropped and the next line says how many. Spans of `tracing` are not
+//! supported.
 
 use std::io::Write;
 use std::str::FromStr;
@@ -43,7 +44,8 @@ impl FromStr for Format {
     }
 }
 
-/// Logs every event of `level` and above to standard error. Only the first call in a process has an effect.
+/// Logs every event of `level` and above to standard error. Only the first call in a process has an
+/// effect.
 pub fn init(level: Level, format: Format) {
     let _ = tracing::subscriber::set_global_default(Lines { level, format });
 }
@@ -70,7 +72,9 @@ impl Subscriber for Lines {
     }
 
     fn event(&self, event: &Event<'_>) {
-        QUEUE.get_or_init(|| Queue::start(self.format)).push(line::render(self.format, Timestamp::now(), event));
+        QUEUE
+            .get_or_init(|| Queue::start(self.format))
+            .push(line::render(self.format, Timestamp::now(), event));
     }
 
     fn new_span(&self, _: &span::Attributes<'_>) -> span::Id {
@@ -112,7 +116,10 @@ impl Queue {
     fn unread() -> Queue {
         let (entries, waiting) = sync_channel(LINES);
         std::mem::forget(waiting);
-        Queue { entries, dropped: Arc::default() }
+        Queue {
+            entries,
+            dropped: Arc::default(),
+        }
     }
 
     #[cfg(test)]
@@ -155,8 +162,14 @@ mod tests {
 
     #[test]
     fn the_level_is_used_and_unknown_formats_are_refused() {
-        let lines = Lines { level: Level::INFO, format: Format::Logfmt };
-        assert_eq!(lines.max_level_hint(), Some(tracing::level_filters::LevelFilter::INFO));
+        let lines = Lines {
+            level: Level::INFO,
+            format: Format::Logfmt,
+        };
+        assert_eq!(
+            lines.max_level_hint(),
+            Some(tracing::level_filters::LevelFilter::INFO)
+        );
         assert_eq!("json".parse(), Ok(Format::Json));
         assert_eq!("xml".parse::<Format>(), Err("expected `logfmt` or `json`"));
     }
@@ -170,7 +183,10 @@ mod tests {
         write_all(&waiting, &AtomicU64::new(3), Format::Json, &mut out);
         let out = String::from_utf8(out).unwrap();
         let end = r#"Z","level":"warn","msg":"log lines dropped because standard error was blocked","lines":"3"}"#;
-        assert!(out.starts_with(r#"{"ts":""#) && out.ends_with(&format!("{end}\n{{}}\n")), "{out}");
+        assert!(
+            out.starts_with(r#"{"ts":""#) && out.ends_with(&format!("{end}\n{{}}\n")),
+            "{out}"
+        );
     }
 
     #[test]

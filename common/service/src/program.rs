@@ -1,4 +1,5 @@
-//! A whole service: serves HTTP, reloads on SIGHUP, notifies systemd, and ends within seconds after SIGTERM.
+//! A whole service: serves HTTP, reloads on SIGHUP, notifies systemd, and ends within seconds after
+//! SIGTERM.
 
 use std::error::Error;
 use std::sync::Arc;
@@ -13,11 +14,13 @@ use crate::signal::{Asked, Signals};
 use crate::worker::Worker;
 use crate::{log, systemd};
 
-/// Reads the configuration again and applies it: first it creates everything that can fail, then it replaces the old state.
-/// Returns one line that says what changed. It may block, because it runs on a worker thread, never twice at the same time.
+/// Reads the configuration again and applies it: first it creates everything that can fail, then it
+/// replaces the old state. Returns one line that says what changed. It may block, because it runs
+/// on a worker thread, never twice at the same time.
 pub type Reloader = Box<dyn FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send>;
 
-/// A reload that takes longer is reported as failed, although it continues and may still take effect.
+/// A reload that takes longer is reported as failed, although it continues and may still take
+/// effect.
 pub const RELOAD_DEADLINE: Duration = Duration::from_secs(30);
 
 /// How long the program waits at its end for the last log lines.
@@ -36,7 +39,13 @@ impl Program {
     /// A program with [`Limits::default`] and without reload.
     #[must_use]
     pub fn new(site: Site, listeners: Listeners) -> Program {
-        Program { site, listeners, limits: Limits::default(), reload: None, web_config: None }
+        Program {
+            site,
+            listeners,
+            limits: Limits::default(),
+            reload: None,
+            web_config: None,
+        }
     }
 
     /// Sets the limits.
@@ -63,13 +72,15 @@ impl Program {
         self
     }
 
-    /// Serves until SIGTERM or SIGINT, then waits for running requests. Must be called inside the runtime. Afterwards the
-    /// caller should return from `main` at once, even if threads still hang.
+    /// Serves until SIGTERM or SIGINT, then waits for running requests. Must be called inside the
+    /// runtime. Afterwards the caller should return from `main` at once, even if threads still
+    /// hang.
     ///
     /// # Errors
     /// A socket, a thread or a signal handler cannot be created.
     pub async fn run(self) -> Result<(), Failure> {
-        let signals = Signals::install().map_err(|error| refused("the signal handlers").because(error))?;
+        let signals =
+            Signals::install().map_err(|error| refused("the signal handlers").because(error))?;
         let reload = self.reload.map(reload_worker).transpose()?;
         let mut site = self.site;
         site.reload = reload.clone().or(site.reload);
@@ -77,9 +88,11 @@ impl Program {
             tracing::info!(%address, version = site.about.version, "listening");
         }
         let (finish, finished) = oneshot::channel::<()>();
-        let server = Server::new(site, self.listeners, self.limits).web_config(self.web_config).run(async {
-            let _ = finished.await;
-        });
+        let server = Server::new(site, self.listeners, self.limits)
+            .web_config(self.web_config)
+            .run(async {
+                let _ = finished.await;
+            });
         let serving = async {
             handle_signals(signals, reload).await;
             systemd::stopping();
@@ -113,11 +126,13 @@ async fn handle_signals(mut signals: Signals, reload: Option<Reload>) {
     tracing::info!("shutting down");
 }
 
-/// The reload for POST requests and signals. A request that comes while a reload is running waits for it and then starts
-/// another one, because the file may have changed after the first one has read it.
+/// The reload for POST requests and signals. A request that comes while a reload is running waits
+/// for it and then starts another one, because the file may have changed after the first one has
+/// read it.
 fn reload_worker(mut reloader: Reloader) -> Result<Reload, Failure> {
     let work = move |_| reloader().map_err(|error| chain(error.as_ref()));
-    let worker = Worker::start("reload", work).map_err(|error| refused("the reload thread").because(error))?;
+    let worker = Worker::start("reload", work)
+        .map_err(|error| refused("the reload thread").because(error))?;
     let worker = Arc::new(worker);
     Ok(Arc::new(move || {
         let worker = Arc::clone(&worker);
@@ -130,7 +145,10 @@ async fn reload(worker: &Worker<Result<String, String>>) -> Result<String, Strin
     let outcome = match tokio::time::timeout(RELOAD_DEADLINE, worker.fresh()).await {
         Ok(Ok(round)) => round.value.clone(),
         Ok(Err(_)) => Err("the reload thread has ended".into()),
-        Err(_) => Err(format!("it takes longer than {} s and continues", RELOAD_DEADLINE.as_secs())),
+        Err(_) => Err(format!(
+            "it takes longer than {} s and continues",
+            RELOAD_DEADLINE.as_secs()
+        )),
     };
     systemd::ready();
     match &outcome {

@@ -18,7 +18,8 @@ pub enum Entry {
     Folder,
 }
 
-/// A recording that is being made. It can be read while a thread that adds to it hangs. Paths have no leading slash.
+/// A recording that is being made. It can be read while a thread that adds to it hangs. Paths have
+/// no leading slash.
 #[derive(Debug, Default)]
 pub struct Recording {
     entries: Mutex<BTreeMap<PathBuf, Entry>>,
@@ -36,7 +37,8 @@ impl Recording {
         lock(&self.entries).insert(path.into(), Entry::File(content.into()));
     }
 
-    /// Adds the file at `path` below `root` as it is, if it exists and has at most `limit` bytes. Blocks.
+    /// Adds the file at `path` below `root` as it is, if it exists and has at most `limit` bytes.
+    /// Blocks.
     pub fn copy(&self, root: &Path, path: &str, limit: usize) {
         if let Some(content) = self.value(bounded::read(&root.join(path), limit)) {
             self.file(path, content);

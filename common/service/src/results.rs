@@ -1,6 +1,8 @@
-//! The samples that the polls of a role have read last, and the health of the sources they come from.
+//! The samples that the polls of a role have read last, and the health of the sources they come
+//! from.
 //!
-//! Only this module decides whether a sample is too old: an old sample is dropped from the page, never shown as if it were new.
+//! Only this module decides whether a sample is too old: an old sample is dropped from the page,
+//! never shown as if it were new.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -18,7 +20,8 @@ use crate::lock;
 pub struct Results {
     role: &'static str,
     health: Health,
-    /// In the order in which the polls were declared. The samples of a family are shown in this order.
+    /// In the order in which the polls were declared. The samples of a family are shown in this
+    /// order.
     sources: Arc<Mutex<Vec<Source>>>,
 }
 
@@ -42,7 +45,11 @@ impl Results {
     /// Empty results of the role `role`. The health of its sources is kept in `health`.
     #[must_use]
     pub fn new(role: &'static str, health: &Health) -> Results {
-        Results { role, health: health.clone(), sources: Arc::default() }
+        Results {
+            role,
+            health: health.clone(),
+            sources: Arc::default(),
+        }
     }
 
     /// The name of the role.
@@ -51,11 +58,18 @@ impl Results {
         self.role
     }
 
-    /// Replaces the samples of one `item` of a source, such as a pool. An empty item is the source as a whole. `taken` is when
-    /// they were read; if they are computed from several readings, it is the time of the oldest.
+    /// Replaces the samples of one `item` of a source, such as a pool. An empty item is the source
+    /// as a whole. `taken` is when they were read; if they are computed from several readings, it
+    /// is the time of the oldest.
     pub fn put(&self, source: &str, item: &str, taken: Timestamp, samples: Snapshot) {
         self.with(source, |source| {
-            source.items.insert(item.to_owned(), Samples { taken, snapshot: Arc::new(samples) });
+            source.items.insert(
+                item.to_owned(),
+                Samples {
+                    taken,
+                    snapshot: Arc::new(samples),
+                },
+            );
         });
     }
 
@@ -73,24 +87,29 @@ impl Results {
     /// Removes every item of a source that is not in `present`.
     pub fn withdraw_others(&self, source: &'static str, present: &BTreeSet<String>) {
         let is_present = |item: &str| item.is_empty() || present.contains(item);
-        self.with(source, |source| source.items.retain(|item, _| is_present(item)));
+        self.with(source, |source| {
+            source.items.retain(|item, _| is_present(item))
+        });
         self.health.retain(self.role, source, is_present);
     }
 
-    /// Whether a value that was read from a source at `taken` is still young enough at `now` to be used.
+    /// Whether a value that was read from a source at `taken` is still young enough at `now` to be
+    /// used.
     #[must_use]
     pub fn is_current(&self, source: &str, taken: Timestamp, now: Timestamp) -> bool {
-        self.with(source, |source| source.is_current(taken, now)).unwrap_or(false)
+        self.with(source, |source| source.is_current(taken, now))
+            .unwrap_or(false)
     }
 
     /// How long the samples of a source are shown after they were read.
     #[must_use]
     pub fn lifetime(&self, source: &str) -> Duration {
-        self.with(source, |source| source.lifetime).unwrap_or_default()
+        self.with(source, |source| source.lifetime)
+            .unwrap_or_default()
     }
 
-    /// Calls `read` for an item of a source and reports success or failure. While it takes longer than the deadline of the
-    /// poll, the item is reported as blocked.
+    /// Calls `read` for an item of a source and reports success or failure. While it takes longer
+    /// than the deadline of the poll, the item is reported as blocked.
     ///
     /// # Errors
     /// Those of `read`.
@@ -101,7 +120,9 @@ impl Results {
         read: impl FnOnce() -> Result<T, Failure>,
     ) -> Result<T, Failure> {
         let began = Timestamp::now();
-        let deadline = self.with(source, |source| source.deadline).unwrap_or_default();
+        let deadline = self
+            .with(source, |source| source.deadline)
+            .unwrap_or_default();
         let row = self.row(source, item);
         row.began(began, deadline);
         let outcome = read();
@@ -109,15 +130,21 @@ impl Results {
         outcome
     }
 
-    /// Reports an attempt to read an item of a source that began at `began` and has just ended; `failure` is `None` if it
-    /// succeeded.
-    pub fn report(&self, source: &'static str, item: &str, began: Timestamp, failure: Option<&Failure>) {
+    /// Reports an attempt to read an item of a source that began at `began` and has just ended;
+    /// `failure` is `None` if it succeeded.
+    pub fn report(
+        &self,
+        source: &'static str,
+        item: &str,
+        began: Timestamp,
+        failure: Option<&Failure>,
+    ) {
         self.row(source, item).ended(failure, began);
     }
 
-    /// Reports an attempt to read the parts of a source, each with its failure if it failed. A part is reported as an item of
-    /// its own only while it fails and another part does not. Otherwise the health of the source is enough, and every item adds
-    /// twenty series.
+    /// Reports an attempt to read the parts of a source, each with its failure if it failed. A part
+    /// is reported as an item of its own only while it fails and another part does not. Otherwise
+    /// the health of the source is enough, and every item adds twenty series.
     ///
     /// # Errors
     /// The first failure of a part.
@@ -134,10 +161,14 @@ impl Results {
                 _ => self.health.retire(self.role, source, part),
             }
         }
-        parts.iter().find_map(|(_, failure)| *failure).map_or(Ok(()), |failure| Err(failure.again()))
+        parts
+            .iter()
+            .find_map(|(_, failure)| *failure)
+            .map_or(Ok(()), |failure| Err(failure.again()))
     }
 
-    /// Reports an item that could not be read since `since` because the call hangs, although its poll continues.
+    /// Reports an item that could not be read since `since` because the call hangs, although its
+    /// poll continues.
     pub fn blocked_since(&self, source: &'static str, item: &str, since: Timestamp) {
         self.row(source, item).blocked_since(since);
     }
@@ -163,10 +194,15 @@ impl Results {
     /// The health of the role's sources at `now`, for `explain`.
     #[must_use]
     pub fn health(&self, now: Timestamp) -> Vec<SourceReport> {
-        self.health.sources(now).into_iter().filter(|row| row.role == self.role).collect()
+        self.health
+            .sources(now)
+            .into_iter()
+            .filter(|row| row.role == self.role)
+            .collect()
     }
 
-    /// The families with series that were over the limit on the last page, and how many, for `explain`.
+    /// The families with series that were over the limit on the last page, and how many, for
+    /// `explain`.
     #[must_use]
     pub fn left_out(&self) -> BTreeMap<&'static str, usize> {
         self.health.left_out(self.role)
@@ -175,13 +211,19 @@ impl Results {
     /// The samples that are not too old at `now`, except those of the sources in `without`.
     pub(crate) fn current(&self, now: Timestamp, without: &[&str]) -> Vec<Arc<Snapshot>> {
         let sources = lock(&self.sources);
-        let shown = sources.iter().filter(|source| !without.contains(&source.name));
-        let items = shown.flat_map(|source| source.items.values().map(move |samples| (source, samples)));
+        let shown = sources
+            .iter()
+            .filter(|source| !without.contains(&source.name));
+        let items =
+            shown.flat_map(|source| source.items.values().map(move |samples| (source, samples)));
         let current = items.filter(|(source, samples)| source.is_current(samples.taken, now));
-        current.map(|(_, samples)| Arc::clone(&samples.snapshot)).collect()
+        current
+            .map(|(_, samples)| Arc::clone(&samples.snapshot))
+            .collect()
     }
 
-    /// Adds a source that is read every `interval`, or at each scrape. Polls of several items of one source share it.
+    /// Adds a source that is read every `interval`, or at each scrape. Polls of several items of
+    /// one source share it.
     pub(crate) fn declare(
         &self,
         source: &'static str,
@@ -191,12 +233,19 @@ impl Results {
     ) {
         let mut sources = lock(&self.sources);
         if sources.iter().all(|known| known.name != source) {
-            sources.push(Source { name: source, interval, deadline, lifetime, items: BTreeMap::new() });
+            sources.push(Source {
+                name: source,
+                interval,
+                deadline,
+                lifetime,
+                items: BTreeMap::new(),
+            });
         }
     }
 
-    /// Called after a round that began at `began`. Drops older samples of a source that is read at each scrape, and takes over
-    /// the interval of a poll in the background, which the round may have changed.
+    /// Called after a round that began at `began`. Drops older samples of a source that is read at
+    /// each scrape, and takes over the interval of a poll in the background, which the round may
+    /// have changed.
     pub(crate) fn ended(&self, source: &'static str, interval: Option<Duration>, began: Timestamp) {
         let before = self.with(source, |source| {
             if interval.is_none() {
@@ -217,7 +266,10 @@ impl Results {
 
     // The lock is held for a few map accesses, never across an await or a system call.
     fn with<T>(&self, source: &str, action: impl FnOnce(&mut Source) -> T) -> Option<T> {
-        lock(&self.sources).iter_mut().find(|known| known.name == source).map(action)
+        lock(&self.sources)
+            .iter_mut()
+            .find(|known| known.name == source)
+            .map(action)
     }
 }
 

@@ -17,31 +17,33 @@ use crate::results::Results;
 /// What the child process of a role runs, given its arguments.
 pub type ChildMain = fn(&[String]) -> Result<(), Failure>;
 
-/// Writes the section of a role's configuration that suits a machine, given the present section, the root folder and the state folder.
+/// Writes the section of a role's configuration that suits a machine, given the present section,
+/// the root folder and the state folder.
 pub type Propose<Config> = Option<fn(&Config, &Path, &Path) -> String>;
 
 /// One exporter of the program: a family table, and polls that read its sources.
 ///
-/// The rounds of its polls run on threads, never on the event loop. They put their samples into [`Results`], from which
-/// [`crate::roles`] makes the page `/metrics`.
+/// The rounds of its polls run on threads, never on the event loop. They put their samples into
+/// [`Results`], from which [`crate::roles`] makes the page `/metrics`.
 pub trait Role: Send + Sync + 'static {
     /// Every metric family that the role can emit, in the order of the page.
     fn table(&self) -> &'static [&'static Definition];
 
-    /// Where its polls put their samples. It also has the name of the role, which is the value of the label `role` and the
-    /// argument on the command line.
+    /// Where its polls put their samples. It also has the name of the role, which is the value of
+    /// the label `role` and the argument on the command line.
     fn results(&self) -> &Results;
 
     /// What is read, and how often. Called once, at the start.
     fn polls(self: Arc<Self>) -> Vec<Poll>;
 
-    /// The text of `explain`: what was read, from which source, how old it is, and what is missing. May read files: it is
-    /// called on a thread of its own.
+    /// The text of `explain`: what was read, from which source, how old it is, and what is missing.
+    /// May read files: it is called on a thread of its own.
     fn explain(&self, now: Timestamp) -> String;
 
-    /// Answers an HTTP request of any method; `None` if the role does not serve this path. Paths that the program itself serves
-    /// never get here, and the body of the request is discarded. The answer is made on the event loop: it may wait for a poll
-    /// but must not read files. After [`crate::http::Limits::handle`] the client gets a 503.
+    /// Answers an HTTP request of any method; `None` if the role does not serve this path. Paths
+    /// that the program itself serves never get here, and the body of the request is discarded. The
+    /// answer is made on the event loop: it may wait for a poll but must not read files. After
+    /// [`crate::http::Limits::handle`] the client gets a 503.
     fn answer(&self, asked: &Head, now: Timestamp) -> Option<Reply> {
         let _ = (asked, now);
         None
@@ -53,19 +55,21 @@ pub trait Role: Send + Sync + 'static {
     }
 }
 
-/// One round of a poll, called on a thread with the time at which the round starts. It puts its samples into the
-/// role's [`Results`], and fails if the source as a whole could not be read.
+/// One round of a poll, called on a thread with the time at which the round starts. It puts its
+/// samples into the role's [`Results`], and fails if the source as a whole could not be read.
 pub type Round = Box<dyn FnMut(Timestamp) -> Result<(), Failure> + Send>;
 
 /// How long a round may take unless the poll says otherwise.
 const DEADLINE: Duration = Duration::from_secs(10);
-/// Samples are dropped when they are older than this many intervals: one round may fail, and the next may be late.
+/// Samples are dropped when they are older than this many intervals: one round may fail, and the
+/// next may be late.
 const INTERVALS: u32 = 3;
 
-/// Reads a source regularly, on a thread of its own so that a slow source does not delay the others. The polls of items share a
-/// limited number of threads.
+/// Reads a source regularly, on a thread of its own so that a slow source does not delay the
+/// others. The polls of items share a limited number of threads.
 ///
-/// All its timing is declared here: how often it runs, how long a round may take, and how long its samples are shown.
+/// All its timing is declared here: how often it runs, how long a round may take, and how long its
+/// samples are shown.
 pub struct Poll {
     /// Value of the label `source`.
     pub source: &'static str,
@@ -75,8 +79,8 @@ pub struct Poll {
     pub(crate) place: Option<String>,
     pub(crate) run: Round,
     pub(crate) trigger: Trigger,
-    /// While a round runs longer than this, the source is `blocked` and no other round begins. When such a round ends, it
-    /// counts as `timeout`.
+    /// While a round runs longer than this, the source is `blocked` and no other round begins. When
+    /// such a round ends, it counts as `timeout`.
     pub(crate) deadline: Duration,
     /// Starts a round before its time.
     pub nudge: Nudge,
@@ -94,19 +98,27 @@ pub(crate) enum Trigger {
 }
 
 impl Poll {
-    /// A poll that runs in the background; the first round begins at once. `interval` is the time from the start of one round
-    /// to the start of the next.
+    /// A poll that runs in the background; the first round begins at once. `interval` is the time
+    /// from the start of one round to the start of the next.
     pub fn every(
         interval: Duration,
         source: &'static str,
         run: impl FnMut(Timestamp) -> Result<(), Failure> + Send + 'static,
     ) -> Poll {
-        Poll::new(Trigger::Interval(interval, Pace::new(interval)), source, run)
+        Poll::new(
+            Trigger::Interval(interval, Pace::new(interval)),
+            source,
+            run,
+        )
     }
 
-    /// A poll that runs at each scrape: for kernel files that cannot block. Scrapes that arrive while a round runs share its
-    /// result. If the round takes longer than the scrape timeout allows, the page is sent without the samples of this source.
-    pub fn on_scrape(source: &'static str, run: impl FnMut(Timestamp) -> Result<(), Failure> + Send + 'static) -> Poll {
+    /// A poll that runs at each scrape: for kernel files that cannot block. Scrapes that arrive
+    /// while a round runs share its result. If the round takes longer than the scrape timeout
+    /// allows, the page is sent without the samples of this source.
+    pub fn on_scrape(
+        source: &'static str,
+        run: impl FnMut(Timestamp) -> Result<(), Failure> + Send + 'static,
+    ) -> Poll {
         Poll::new(Trigger::Scrape, source, run)
     }
 
@@ -129,17 +141,24 @@ impl Poll {
         }
     }
 
-    /// The same, reading one item of the source. Other polls read the others, so that one that hangs delays only itself.
+    /// The same, reading one item of the source. Other polls read the others, so that one that
+    /// hangs delays only itself.
     #[must_use]
     pub fn item(self, item: impl Into<String>) -> Poll {
-        Poll { item: item.into(), ..self }
+        Poll {
+            item: item.into(),
+            ..self
+        }
     }
 
-    /// Names the server or mount of the item, for people. Items take turns by place, so that one that does not answer leaves
-    /// threads for the others.
+    /// Names the server or mount of the item, for people. Items take turns by place, so that one
+    /// that does not answer leaves threads for the others.
     #[must_use]
     pub fn place(self, place: impl Into<String>) -> Poll {
-        Poll { place: Some(place.into()), ..self }
+        Poll {
+            place: Some(place.into()),
+            ..self
+        }
     }
 
     /// Sets the deadline of a round; the default is 10 s.
@@ -151,7 +170,10 @@ impl Poll {
     /// Shows samples for this long after they were read, if that is more than three intervals.
     #[must_use]
     pub fn stale_after(self, stale_after: Duration) -> Poll {
-        Poll { stale_after, ..self }
+        Poll {
+            stale_after,
+            ..self
+        }
     }
 
     /// Declares a further source that the same rounds read every `interval`.
@@ -164,7 +186,10 @@ impl Poll {
     /// Lets `nudge` start a round early.
     #[must_use]
     pub fn nudged_by(self, nudge: &Nudge) -> Poll {
-        Poll { nudge: nudge.clone(), ..self }
+        Poll {
+            nudge: nudge.clone(),
+            ..self
+        }
     }
 
     /// Runs at `pace`, which the rounds may change.
@@ -186,8 +211,8 @@ impl Poll {
         }
     }
 
-    /// How long its samples are shown after they were read. Samples that are read at each scrape are replaced there, so they
-    /// do not expire.
+    /// How long its samples are shown after they were read. Samples that are read at each scrape
+    /// are replaced there, so they do not expire.
     pub(crate) fn lifetime(&self) -> Duration {
         match &self.trigger {
             Trigger::Interval(declared, _) => self.stale_after.max(*declared * INTERVALS),
@@ -213,7 +238,8 @@ impl Poll {
         row
     }
 
-    /// Called after a round that began at `began`, which may have changed the interval. Each item has its own.
+    /// Called after a round that began at `began`, which may have changed the interval. Each item
+    /// has its own.
     pub(crate) fn ended(&self, results: &Results, row: &SourceHandle, began: Timestamp) {
         match self.interval() {
             Some(interval) if !self.item.is_empty() => row.read_every(Some(interval)),
@@ -222,8 +248,8 @@ impl Poll {
     }
 }
 
-/// Starts the next round of a poll now instead of after its interval. Code that notices a change keeps a clone. Several nudges
-/// before the next round count as one.
+/// Starts the next round of a poll now instead of after its interval. Code that notices a change
+/// keeps a clone. Several nudges before the next round count as one.
 #[derive(Clone, Debug, Default)]
 pub struct Nudge(Arc<Signal>);
 
@@ -250,15 +276,19 @@ impl Nudge {
         }
     }
 
-    /// Waits for a nudge, at most `timeout`. Returns whether there was one since the last call. Blocks.
+    /// Waits for a nudge, at most `timeout`. Returns whether there was one since the last call.
+    /// Blocks.
     pub fn wait(&self, timeout: Duration) -> bool {
-        let waited = self.0.changed.wait_timeout_while(lock(&self.0.given), timeout, |given| !*given);
+        let waited = self
+            .0
+            .changed
+            .wait_timeout_while(lock(&self.0.given), timeout, |given| !*given);
         std::mem::take(&mut *waited.unwrap_or_else(PoisonError::into_inner).0)
     }
 }
 
-/// How often a poll runs. A round that wants to look more often keeps a clone and changes it, which already applies to the time
-/// until the next round.
+/// How often a poll runs. A round that wants to look more often keeps a clone and changes it, which
+/// already applies to the time until the next round.
 #[derive(Clone, Debug)]
 pub struct Pace(Arc<Mutex<Duration>>);
 

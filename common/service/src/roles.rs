@@ -45,14 +45,20 @@ struct Running {
 }
 
 impl Roles {
-    /// Starts the polls, and the first round of those that run in the background. The polls of items begin when the event loop
-    /// next gets its turn, so the threads that the program needs come first. Outside a runtime each has a thread of its own.
+    /// Starts the polls, and the first round of those that run in the background. The polls of
+    /// items begin when the event loop next gets its turn, so the threads that the program needs
+    /// come first. Outside a runtime each has a thread of its own.
     ///
     /// # Errors
     /// `refused`: a thread cannot be started.
     pub fn start(roles: Vec<Arc<dyn Role>>, health: &Health) -> Result<Roles, Failure> {
         let (workers, runtime) = (Workers::new(), Handle::try_current().ok());
-        let all = Roles { health: health.clone(), running: Arc::default(), workers, runtime };
+        let all = Roles {
+            health: health.clone(),
+            running: Arc::default(),
+            workers,
+            runtime,
+        };
         for role in roles {
             all.put(role)?;
         }
@@ -67,7 +73,9 @@ impl Roles {
         let _ = self.health.role(role.name());
         let new = Arc::new(Running::start(role, self)?);
         let mut running = self.running();
-        let known = running.iter_mut().find(|old| old.role.name() == new.role.name());
+        let known = running
+            .iter_mut()
+            .find(|old| old.role.name() == new.role.name());
         let old = match known {
             Some(known) => Some(std::mem::replace(known, Arc::clone(&new))),
             None => {
@@ -94,14 +102,17 @@ impl Roles {
         })
     }
 
-    /// For [`crate::http::Site::fallback`]: asks the roles that are running at that moment; see [`Role::answer`].
+    /// For [`crate::http::Site::fallback`]: asks the roles that are running at that moment; see
+    /// [`Role::answer`].
     #[must_use]
     pub fn answers(&self) -> Route {
         let roles = self.clone();
         let answer = move |request: Request| {
             let running = roles.running().clone();
             let now = Timestamp::now();
-            let reply = running.iter().find_map(|running| running.role.answer(&request.head, now));
+            let reply = running
+                .iter()
+                .find_map(|running| running.role.answer(&request.head, now));
             async move {
                 match reply {
                     Some(reply) => reply.await,
@@ -118,12 +129,23 @@ impl Roles {
         let roles = self.clone();
         Arc::new(move || {
             let running = roles.running();
-            let waiting = running.iter().flat_map(|role| &role.background).filter(|poll| !poll.is_settled()).count();
-            if waiting == 0 { Ok(()) } else { Err(format!("{waiting} polls have not finished their first round")) }
+            let waiting = running
+                .iter()
+                .flat_map(|role| &role.background)
+                .filter(|poll| !poll.is_settled())
+                .count();
+            if waiting == 0 {
+                Ok(())
+            } else {
+                Err(format!(
+                    "{waiting} polls have not finished their first round"
+                ))
+            }
         })
     }
 
-    /// Waits until the first round of every background poll has ended, or has exceeded its deadline.
+    /// Waits until the first round of every background poll has ended, or has exceeded its
+    /// deadline.
     pub async fn settled(&self) {
         let running = self.running().clone();
         for poll in running.iter().flat_map(|role| &role.background) {
@@ -131,7 +153,8 @@ impl Roles {
         }
     }
 
-    /// The page `/metrics`. The polls that run at a scrape run in parallel, and the page waits for them for at most `budget`.
+    /// The page `/metrics`. The polls that run at a scrape run in parallel, and the page waits for
+    /// them for at most `budget`.
     pub async fn page(&self, budget: Duration) -> String {
         let running = self.running().clone();
         let begun: Vec<_> = running.iter().map(|role| role.begin()).collect();
@@ -155,18 +178,31 @@ impl Roles {
 impl Running {
     fn start(role: Arc<dyn Role>, roles: &Roles) -> Result<Running, Failure> {
         let (results, polls) = (role.results().clone(), Arc::clone(&role).polls());
-        // Before the first round, because a round may put samples of a source that another poll declares.
+        // Before the first round, because a round may put samples of a source that another poll
+        // declares.
         polls.iter().for_each(|poll| poll.declare_in(&results));
-        let mut running = Running { role, on_scrape: Vec::new(), background: Vec::new() };
+        let mut running = Running {
+            role,
+            on_scrape: Vec::new(),
+            background: Vec::new(),
+        };
         // Items come last: they cannot fail to start, and so leave no trace of a role that does.
-        let (whole, items): (Vec<Poll>, Vec<Poll>) = polls.into_iter().partition(|poll| poll.item.is_empty());
+        let (whole, items): (Vec<Poll>, Vec<Poll>) =
+            polls.into_iter().partition(|poll| poll.item.is_empty());
         for poll in whole.into_iter().chain(items) {
             match (&poll.trigger, &roles.runtime) {
                 (Trigger::Scrape, _) => running.on_scrape.push(OnScrape::start(poll, &results)?),
                 (Trigger::Interval(..), Some(runtime)) if !poll.item.is_empty() => {
-                    running.background.push(Background::on_workers(poll, &results, &roles.workers, runtime));
+                    running.background.push(Background::on_workers(
+                        poll,
+                        &results,
+                        &roles.workers,
+                        runtime,
+                    ));
                 }
-                (Trigger::Interval(..), _) => running.background.push(Background::on_thread(poll, &results)?),
+                (Trigger::Interval(..), _) => running
+                    .background
+                    .push(Background::on_thread(poll, &results)?),
             }
         }
         Ok(running)
@@ -174,7 +210,11 @@ impl Running {
 
     /// Removes the health of the items that the role which replaces this one does not read.
     fn withdraw_items_not_in(&self, new: &Running) {
-        let kept: BTreeSet<_> = new.background.iter().map(|poll| (poll.source, &poll.item)).collect();
+        let kept: BTreeSet<_> = new
+            .background
+            .iter()
+            .map(|poll| (poll.source, &poll.item))
+            .collect();
         let items = self.background.iter().filter(|poll| !poll.item.is_empty());
         for poll in items.filter(|poll| !kept.contains(&(poll.source, &poll.item))) {
             self.role.results().withdraw(poll.source, &poll.item);
@@ -207,7 +247,12 @@ pub(crate) struct Dropped {
 }
 
 /// Appends the samples of a role to the page, except those of the sources in `without`.
-pub(crate) fn write(role: &dyn Role, now: Timestamp, without: &[&str], page: &mut String) -> Dropped {
+pub(crate) fn write(
+    role: &dyn Role,
+    now: Timestamp,
+    without: &[&str],
+    page: &mut String,
+) -> Dropped {
     let snapshots = role.results().current(now, without);
     let refused: usize = snapshots.iter().map(|snapshot| snapshot.dropped()).sum();
     let snapshots: Vec<&Snapshot> = snapshots.iter().map(AsRef::as_ref).collect();
@@ -215,7 +260,10 @@ pub(crate) fn write(role: &dyn Role, now: Timestamp, without: &[&str], page: &mu
     for (family, count) in snapshots.iter().flat_map(|snapshot| snapshot.over_limit()) {
         *over_limit.entry(family).or_default() += count;
     }
-    Dropped { all: refused + encode(role.table(), &snapshots, page), over_limit }
+    Dropped {
+        all: refused + encode(role.table(), &snapshots, page),
+        over_limit,
+    }
 }
 
 /// A round that was begun for a scrape, or the reason why there is none.
@@ -243,8 +291,14 @@ impl OnScrape {
             shared.ended(source, None, now);
             outcome
         };
-        let refused = |error| Failure::new(FailureKind::Refused, "start", "the thread of a poll").because(error);
-        Ok(OnScrape { source, results: results.clone(), worker: Worker::start(source, round).map_err(refused)? })
+        let refused = |error| {
+            Failure::new(FailureKind::Refused, "start", "the thread of a poll").because(error)
+        };
+        Ok(OnScrape {
+            source,
+            results: results.clone(),
+            worker: Worker::start(source, round).map_err(refused)?,
+        })
     }
 
     /// Begins a round, or joins the one that runs.
@@ -252,7 +306,8 @@ impl OnScrape {
         self.worker.begin()
     }
 
-    /// Waits for a round, at most `budget`, and reports its result. Returns whether the round has ended.
+    /// Waits for a round, at most `budget`, and reports its result. Returns whether the round has
+    /// ended.
     async fn ended(&self, begun: Begun, budget: Duration) -> bool {
         let round = match begun {
             Ok(ticket) => self.worker.finished_within(ticket, budget).await,

@@ -7,8 +7,8 @@ use crate::failure::{Failure, FailureKind};
 /// The number of threads for `spawn_blocking`.
 const BLOCKING_THREADS: usize = 4;
 
-/// Runs `future` on a new single-threaded event loop. Does not wait for threads that hang when it ends; they end when `main`
-/// returns.
+/// Runs `future` on a new single-threaded event loop. Does not wait for threads that hang when it
+/// ends; they end when `main` returns.
 ///
 /// # Errors
 /// `refused` if the event loop cannot be started; otherwise the error of the future.
@@ -18,7 +18,9 @@ pub fn block_on<T, E: From<Failure>>(future: impl Future<Output = Result<T, E>>)
         // The limit keeps calls that hang from accumulating.
         .max_blocking_threads(BLOCKING_THREADS)
         .build()
-        .map_err(|error| Failure::new(FailureKind::Refused, "start", "the event loop").because(error))?;
+        .map_err(|error| {
+            Failure::new(FailureKind::Refused, "start", "the event loop").because(error)
+        })?;
     let outcome = runtime.block_on(future);
     runtime.shutdown_background();
     outcome

@@ -17,12 +17,16 @@ use crate::failure::{Failure, FailureKind};
 /// The largest file with a secret.
 const LIMIT_BYTES: usize = 64 * 1024;
 
-/// Looks up an environment variable. `main` passes [`environment`], tests pass a function of their own.
+/// Looks up an environment variable. `main` passes [`environment`], tests pass a function of their
+/// own.
 pub type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// The environment of this process.
 #[must_use]
-#[expect(clippy::disallowed_methods, reason = "the only reader of the environment, which main passes on")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "the only reader of the environment, which main passes on"
+)]
 pub fn environment(name: &str) -> Option<String> {
     std::env::var(name).ok()
 }
@@ -44,7 +48,8 @@ impl Secret {
         &self.0
     }
 
-    /// The whole text of its file, with quotes or `KEY=` if it has them. Other programs that read the file take that for the secret.
+    /// The whole text of its file, with quotes or `KEY=` if it has them. Other programs that read
+    /// the file take that for the secret.
     #[must_use]
     pub fn as_written(&self) -> &str {
         self.1.as_ref().unwrap_or(&self.0)
@@ -63,13 +68,15 @@ impl fmt::Display for Secret {
     }
 }
 
-/// Where a secret is stored, as written in a configuration: a path, a path that begins with `${CREDENTIALS_DIRECTORY}/`
-/// (systemd credentials), or `env:NAME`. `Display` shows the location, which is not secret.
+/// Where a secret is stored, as written in a configuration: a path, a path that begins with
+/// `${CREDENTIALS_DIRECTORY}/` (systemd credentials), or `env:NAME`. `Display` shows the location,
+/// which is not secret.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct SecretFile(String);
 
-/// Refuses a URL instead of a file name: it may be the secret itself, so the error message must not repeat it.
+/// Refuses a URL instead of a file name: it may be the secret itself, so the error message must not
+/// repeat it.
 impl TryFrom<String> for SecretFile {
     type Error = &'static str;
 
@@ -94,15 +101,23 @@ impl SecretFile {
         SecretFile(place.into())
     }
 
-    /// Reads the secret without white space, quotes or `KEY=` around it. Blocks, so it may not be called on the event loop.
+    /// Reads the secret without white space, quotes or `KEY=` around it. Blocks, so it may not be
+    /// called on the event loop.
     ///
     /// # Errors
-    /// `absent`: no such file or variable; `malformed`: empty, or not UTF-8; otherwise as [`bounded::read_text`].
+    /// `absent`: no such file or variable; `malformed`: empty, or not UTF-8; otherwise as
+    /// [`bounded::read_text`].
     pub fn read(&self, environment: Environment<'_>) -> Result<Secret, Failure> {
         let Secret(written, _) = self.text(environment)?;
-        let secret =
-            Secret(typed::value(&written).to_owned(), Some(written.clone()).filter(|text| typed::value(text) != text));
-        if secret.0.is_empty() { Err(self.failed(FailureKind::Malformed, "it is empty")) } else { Ok(secret) }
+        let secret = Secret(
+            typed::value(&written).to_owned(),
+            Some(written.clone()).filter(|text| typed::value(text) != text),
+        );
+        if secret.0.is_empty() {
+            Err(self.failed(FailureKind::Malformed, "it is empty"))
+        } else {
+            Ok(secret)
+        }
     }
 
     /// The same for a secret that nobody else on this machine may know.
@@ -112,9 +127,15 @@ impl SecretFile {
     pub fn read_private(&self, environment: Environment<'_>) -> Result<Secret, Failure> {
         if !self.0.starts_with("env:") {
             let path = self.path(environment)?;
-            let metadata = fs::metadata(&path).map_err(|error| Failure::io("read", Path::new(&path), error))?;
-            // We may read the file of another owner as a member of its group: systemd and Kubernetes hand out secrets so.
-            let (others, classes) = if metadata.uid() == geteuid().as_raw() { (0o077, "go") } else { (0o007, "o") };
+            let metadata = fs::metadata(&path)
+                .map_err(|error| Failure::io("read", Path::new(&path), error))?;
+            // We may read the file of another owner as a member of its group: systemd and
+            // Kubernetes hand out secrets so.
+            let (others, classes) = if metadata.uid() == geteuid().as_raw() {
+                (0o077, "go")
+            } else {
+                (0o007, "o")
+            };
             if metadata.mode() & others != 0 {
                 let advice = format!("other users can read it; run `chmod {classes}= {path}`");
                 return Err(self.failed(FailureKind::Denied, advice));
@@ -126,12 +147,14 @@ impl SecretFile {
     /// Whether it can be read and holds nothing, like `/dev/null`. Blocks.
     #[must_use]
     pub fn is_empty(&self, environment: Environment<'_>) -> bool {
-        self.text(environment).is_ok_and(|text| text.reveal().is_empty())
+        self.text(environment)
+            .is_ok_and(|text| text.reveal().is_empty())
     }
 
     fn text(&self, environment: Environment<'_>) -> Result<Secret, Failure> {
         let text = if let Some(name) = self.0.strip_prefix("env:") {
-            environment(name).ok_or_else(|| self.failed(FailureKind::Absent, "the variable is not set"))?
+            environment(name)
+                .ok_or_else(|| self.failed(FailureKind::Absent, "the variable is not set"))?
         } else {
             bounded::read_text(Path::new(&self.path(environment)?), LIMIT_BYTES)?
         };
@@ -141,9 +164,11 @@ impl SecretFile {
 
     fn path(&self, environment: Environment<'_>) -> Result<String, Failure> {
         const VARIABLE: &str = "CREDENTIALS_DIRECTORY";
-        let Some(name) = self.0.strip_prefix("${CREDENTIALS_DIRECTORY}/") else { return Ok(self.0.clone()) };
-        let folder =
-            environment(VARIABLE).ok_or_else(|| self.failed(FailureKind::Absent, "systemd gives no credentials"))?;
+        let Some(name) = self.0.strip_prefix("${CREDENTIALS_DIRECTORY}/") else {
+            return Ok(self.0.clone());
+        };
+        let folder = environment(VARIABLE)
+            .ok_or_else(|| self.failed(FailureKind::Absent, "systemd gives no credentials"))?;
         Ok(format!("{folder}/{name}"))
     }
 
@@ -152,7 +177,8 @@ impl SecretFile {
     }
 }
 
-/// `text` with every secret replaced by `***`: a last protection before a text is logged, stored or shown.
+/// `text` with every secret replaced by `***`: a last protection before a text is logged, stored or
+/// shown.
 #[must_use]
 pub fn scrub(text: &str, secrets: &[&Secret]) -> String {
     let mut clean = text.to_owned();
@@ -177,22 +203,36 @@ mod tests {
     #[test]
     fn a_secret_is_read_from_a_file_a_credential_or_a_variable() {
         let folder = tempfile::tempdir().unwrap();
-        std::fs::write(folder.path().join("token"), format!("\u{feff}  {TOKEN}\r\n")).unwrap();
+        std::fs::write(
+            folder.path().join("token"),
+            format!("\u{feff}  {TOKEN}\r\n"),
+        )
+        .unwrap();
         let credentials = folder.path().display().to_string();
         let environment = |name: &str| match name {
             "CREDENTIALS_DIRECTORY" => Some(credentials.clone()),
             "TOKEN" => Some(TOKEN.to_owned()),
             _ => None,
         };
-        for place in [format!("{credentials}/token"), "${CREDENTIALS_DIRECTORY}/token".into(), "env:TOKEN".into()] {
-            assert_eq!(SecretFile::new(place).read(&environment).unwrap().reveal(), TOKEN);
+        for place in [
+            format!("{credentials}/token"),
+            "${CREDENTIALS_DIRECTORY}/token".into(),
+            "env:TOKEN".into(),
+        ] {
+            assert_eq!(
+                SecretFile::new(place).read(&environment).unwrap().reveal(),
+                TOKEN
+            );
         }
     }
 
     #[test]
     fn a_missing_secret_is_reported_with_its_location() {
         for (place, expected) in [
-            ("env:TOKEN", "read secret env:TOKEN: absent: the variable is not set"),
+            (
+                "env:TOKEN",
+                "read secret env:TOKEN: absent: the variable is not set",
+            ),
             (
                 "${CREDENTIALS_DIRECTORY}/token",
                 "read secret ${CREDENTIALS_DIRECTORY}/token: absent: systemd gives no credentials",
@@ -216,11 +256,21 @@ mod tests {
                 Ok(secret) => assert!(is_private && secret.reveal() == TOKEN, "{mode:o}"),
                 Err(failure) => {
                     let text = crate::failure::chain(&failure);
-                    assert!(!is_private && text.ends_with(&format!("run `chmod go= {}`", path.display())), "{text}");
+                    assert!(
+                        !is_private
+                            && text.ends_with(&format!("run `chmod go= {}`", path.display())),
+                        "{text}"
+                    );
                 }
             }
         }
-        assert_eq!(SecretFile::new("env:X").read_private(&|_| Some(TOKEN.to_owned())).unwrap().reveal(), TOKEN);
+        assert_eq!(
+            SecretFile::new("env:X")
+                .read_private(&|_| Some(TOKEN.to_owned()))
+                .unwrap()
+                .reveal(),
+            TOKEN
+        );
     }
 
     #[test]
@@ -230,6 +280,9 @@ mod tests {
         assert!(!shown.contains(TOKEN), "{shown}");
         let short = Secret::new("");
         let line = format!("POST https://peer/{TOKEN}/x?{TOKEN}");
-        assert_eq!(scrub(&line, &[&short, &secret]), "POST https://peer/***/x?***");
+        assert_eq!(
+            scrub(&line, &[&short, &secret]),
+            "POST https://peer/***/x?***"
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The files in the state folder: small amounts of data that are kept over a restart.
 //!
-//! A file is replaced atomically. If it cannot be parsed, it is renamed and not deleted: the program logs that, starts without
-//! the data, and the user can still look at the file. If a newer version of the program wrote it, the program does not start.
+//! A file is replaced atomically. If it cannot be parsed, it is renamed and not deleted: the
+//! program logs that, starts without the data, and the user can still look at the file. If a newer
+//! version of the program wrote it, the program does not start.
 
 use std::fs;
 use std::io;
@@ -22,8 +23,8 @@ const LIMIT_BYTES: usize = 4 * 1024 * 1024;
 /// See [`set_read_only`].
 static READ_ONLY: AtomicBool = AtomicBool::new(false);
 
-/// Makes this process only read the state folder: nothing is stored, renamed or created there. For commands that show something
-/// while the folder belongs to a service.
+/// Makes this process only read the state folder: nothing is stored, renamed or created there. For
+/// commands that show something while the folder belongs to a service.
 pub fn set_read_only() {
     READ_ONLY.store(true, Ordering::Relaxed);
 }
@@ -33,7 +34,8 @@ pub(crate) fn is_read_only() -> bool {
     READ_ONLY.load(Ordering::Relaxed)
 }
 
-/// A YAML file with a version number. Its methods block, so they may not be called on the event loop.
+/// A YAML file with a version number. Its methods block, so they may not be called on the event
+/// loop.
 #[derive(Clone, Debug)]
 pub struct StateFile {
     path: PathBuf,
@@ -47,7 +49,8 @@ pub enum Loaded<T> {
     Found(T),
     /// There is no file yet.
     Fresh,
-    /// The file is invalid. It was renamed (not after [`set_read_only`]), and the program continues without it.
+    /// The file is invalid. It was renamed (not after [`set_read_only`]), and the program continues
+    /// without it.
     SetAside {
         /// Its path now.
         kept_as: PathBuf,
@@ -78,26 +81,32 @@ impl StateFile {
     /// The file `name` in `folder`, in layout `version`.
     #[must_use]
     pub fn new(folder: &Path, name: &str, version: u32) -> StateFile {
-        StateFile { path: folder.join(name), version }
+        StateFile {
+            path: folder.join(name),
+            version,
+        }
     }
 
     /// Loads the data that was stored last.
     ///
     /// # Errors
-    /// `unsupported`: a newer version of this program wrote the file. Otherwise the file exists and cannot be read, or an invalid
-    /// file cannot be renamed.
+    /// `unsupported`: a newer version of this program wrote the file. Otherwise the file exists and
+    /// cannot be read, or an invalid file cannot be renamed.
     pub fn load<T: DeserializeOwned>(&self) -> Result<Loaded<T>, Failure> {
         let parsed = match bounded::read(&self.path, LIMIT_BYTES) {
             Ok(bytes) => self.refuse_newer(&bytes).map(|()| self.parse(&bytes))?,
             Err(failure) if failure.kind == FailureKind::Absent => return Ok(Loaded::Fresh),
-            Err(failure) if failure.kind == FailureKind::Oversized => Err(format!("more than {LIMIT_BYTES} bytes")),
+            Err(failure) if failure.kind == FailureKind::Oversized => {
+                Err(format!("more than {LIMIT_BYTES} bytes"))
+            }
             Err(failure) => return Err(failure),
         };
         parsed.map(Loaded::Found).or_else(|why| self.set_aside(why))
     }
 
-    /// Loads the data that was stored last, or the default if there is none. Logs a warning if there is a file that cannot be
-    /// read: the program can still monitor without it. `what` is the content of the file, for the log.
+    /// Loads the data that was stored last, or the default if there is none. Logs a warning if
+    /// there is a file that cannot be read: the program can still monitor without it. `what` is the
+    /// content of the file, for the log.
     ///
     /// # Errors
     /// `unsupported`: a newer version of this program wrote the file, which would be overwritten.
@@ -120,47 +129,77 @@ impl StateFile {
                     "the newer version {writer} wrote it. Install that version again: sudo apt install \
                      ./gjallarhorn-exporter_{writer}_*.deb. Or delete the file, and lose what the exporter remembers in it"
                 );
-                Err(Failure::new(FailureKind::Unsupported, "load", self.path.display().to_string()).because(help))
+                Err(Failure::new(
+                    FailureKind::Unsupported,
+                    "load",
+                    self.path.display().to_string(),
+                )
+                .because(help))
             }
             _ => Ok(()),
         }
     }
 
     fn parse<T: DeserializeOwned>(&self, bytes: &[u8]) -> Result<T, String> {
-        let Version { version, .. } = yaml_serde::from_slice(bytes).map_err(|error| error.to_string())?;
+        let Version { version, .. } =
+            yaml_serde::from_slice(bytes).map_err(|error| error.to_string())?;
         if version != self.version {
-            return Err(format!("version {version}, this program reads version {}", self.version));
+            return Err(format!(
+                "version {version}, this program reads version {}",
+                self.version
+            ));
         }
-        yaml_serde::from_slice(bytes).map(|Envelope { state, .. }| state).map_err(|error| error.to_string())
+        yaml_serde::from_slice(bytes)
+            .map(|Envelope { state, .. }| state)
+            .map_err(|error| error.to_string())
     }
 
     fn set_aside<T>(&self, why: String) -> Result<Loaded<T>, Failure> {
         if is_read_only() {
-            return Ok(Loaded::SetAside { kept_as: self.path.clone(), why });
+            return Ok(Loaded::SetAside {
+                kept_as: self.path.clone(),
+                why,
+            });
         }
         let kept_as = self.path.with_added_extension("unreadable");
-        fs::rename(&self.path, &kept_as).map_err(|error| Failure::io("set aside", &self.path, error))?;
+        fs::rename(&self.path, &kept_as)
+            .map_err(|error| Failure::io("set aside", &self.path, error))?;
         Ok(Loaded::SetAside { kept_as, why })
     }
 
-    /// Replaces the file atomically and syncs it to disk. Creates the folder if it does not exist. Does nothing after
-    /// [`set_read_only`].
+    /// Replaces the file atomically and syncs it to disk. Creates the folder if it does not exist.
+    /// Does nothing after [`set_read_only`].
     ///
     /// # Errors
-    /// The file cannot be written, or would be too large to be loaded; the old one is then unchanged.
+    /// The file cannot be written, or would be too large to be loaded; the old one is then
+    /// unchanged.
     pub fn store<T: Serialize>(&self, state: &T) -> Result<(), Failure> {
         if is_read_only() {
             return Ok(());
         }
-        let envelope = Envelope { version: self.version, writer: env!("CARGO_PKG_VERSION").to_owned(), state };
+        let envelope = Envelope {
+            version: self.version,
+            writer: env!("CARGO_PKG_VERSION").to_owned(),
+            state,
+        };
         let text = yaml_serde::to_string(&envelope).map_err(|error| {
-            Failure::new(FailureKind::Malformed, "store", self.path.display().to_string()).because(error)
+            Failure::new(
+                FailureKind::Malformed,
+                "store",
+                self.path.display().to_string(),
+            )
+            .because(error)
         })?;
         if text.len() > LIMIT_BYTES {
-            let failure = Failure::new(FailureKind::Oversized, "store", self.path.display().to_string());
+            let failure = Failure::new(
+                FailureKind::Oversized,
+                "store",
+                self.path.display().to_string(),
+            );
             return Err(failure.because(format!("more than {LIMIT_BYTES} bytes")));
         }
-        self.replace(text.as_bytes()).map_err(|error| Failure::io("store", &self.path, error))
+        self.replace(text.as_bytes())
+            .map_err(|error| Failure::io("store", &self.path, error))
     }
 
     /// Deletes the file. Does nothing after [`set_read_only`].
@@ -181,7 +220,8 @@ impl StateFile {
     }
 }
 
-/// Whether this process may create files in `folder`, as far as its permissions and the file system say.
+/// Whether this process may create files in `folder`, as far as its permissions and the file system
+/// say.
 #[must_use]
 pub fn may_write(folder: &Path) -> bool {
     nix::unistd::eaccess(folder, AccessFlags::W_OK | AccessFlags::X_OK).is_ok()
@@ -204,7 +244,10 @@ mod tests {
         file.store(&vec!["old"]).unwrap();
         file.store(&pools).unwrap();
         assert_eq!(file.load().unwrap(), Loaded::Found(pools));
-        assert_eq!(bounded::list(file.path.parent().unwrap(), 10).unwrap(), ["expected.yaml"]);
+        assert_eq!(
+            bounded::list(file.path.parent().unwrap(), 10).unwrap(),
+            ["expected.yaml"]
+        );
     }
 
     #[test]
@@ -213,13 +256,18 @@ mod tests {
         let file = file(&folder, 2);
         file.store(&1).unwrap();
         for (bytes, expected) in [
-            (&b"version: 1\nstate: 1\n"[..], "version 1, this program reads version 2"),
+            (
+                &b"version: 1\nstate: 1\n"[..],
+                "version 1, this program reads version 2",
+            ),
             (b"version: 2\n", "missing field `state`"),
             (b"\xff\x00", "invalid leading UTF-8 octet"),
             (b"", "missing field `version`"),
         ] {
             std::fs::write(&file.path, bytes).unwrap();
-            let Loaded::SetAside { kept_as, why } = file.load::<u32>().unwrap() else { panic!("{bytes:?}") };
+            let Loaded::SetAside { kept_as, why } = file.load::<u32>().unwrap() else {
+                panic!("{bytes:?}")
+            };
             assert!(why.contains(expected), "{why}");
             assert_eq!(bounded::read(&kept_as, 100).unwrap(), bytes);
             assert_eq!(file.load::<u32>().unwrap(), Loaded::Fresh);
@@ -235,7 +283,10 @@ mod tests {
         std::fs::write(&file.path, newer).unwrap();
         let error = chain(&file.load_or_default::<u32>("numbers").unwrap_err());
         let help = "the newer version 9.0.1 wrote it. Install that version again: sudo apt install ./gjallarhorn-exporter_9.0.1_*.deb. ";
-        assert!(error.contains(help) && error.contains("expected.yaml"), "{error}");
+        assert!(
+            error.contains(help) && error.contains("expected.yaml"),
+            "{error}"
+        );
         assert_eq!(bounded::read(&file.path, 100).unwrap(), newer);
     }
 
@@ -244,9 +295,18 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let file = file(&folder, 1);
         file.store(&1).unwrap();
-        assert_eq!(file.store(&"x".repeat(LIMIT_BYTES)).unwrap_err().kind, FailureKind::Oversized);
+        assert_eq!(
+            file.store(&"x".repeat(LIMIT_BYTES)).unwrap_err().kind,
+            FailureKind::Oversized
+        );
         assert_eq!(file.load().unwrap(), Loaded::Found(1));
         // A file where the folder would go: fails for root too.
-        assert_eq!(StateFile::new(&file.path, "below", 1).store(&2).unwrap_err().doing, "store");
+        assert_eq!(
+            StateFile::new(&file.path, "below", 1)
+                .store(&2)
+                .unwrap_err()
+                .doing,
+            "store"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Notifications to systemd: ready, reloading, stopping, alive. Without systemd these calls do nothing.
+//! Notifications to systemd: ready, reloading, stopping, alive. Without systemd these calls do
+//! nothing.
 
 use std::time::Duration;
 
@@ -26,7 +27,8 @@ pub fn alive() {
     let _ = sd_notify::notify(&[NotifyState::Watchdog]);
 }
 
-/// How often to call [`alive`]: half of the timeout that systemd has set. `None` if the watchdog is off.
+/// How often to call [`alive`]: half of the timeout that systemd has set. `None` if the watchdog is
+/// off.
 #[must_use]
 pub fn watchdog_interval() -> Option<Duration> {
     sd_notify::watchdog_enabled().map(|allowed| allowed / 2)

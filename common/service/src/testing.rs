@@ -25,12 +25,17 @@ impl<R: Role> Stage<R> {
     pub fn new(role: R) -> Stage<R> {
         let role = Arc::new(role);
         let polls = Arc::clone(&role).polls();
-        polls.iter().for_each(|poll| poll.declare_in(role.results()));
-        Stage { role, polls: RefCell::new(polls) }
+        polls
+            .iter()
+            .for_each(|poll| poll.declare_in(role.results()));
+        Stage {
+            role,
+            polls: RefCell::new(polls),
+        }
     }
 
-    /// Runs one round of the poll of a source, or of each poll that reads an item of it, and reports the results to the health of
-    /// the source.
+    /// Runs one round of the poll of a source, or of each poll that reads an item of it, and
+    /// reports the results to the health of the source.
     ///
     /// # Errors
     /// The error of the first round that failed; `absent` if the role has no such poll.
@@ -55,7 +60,9 @@ impl<R: Role> Stage<R> {
 
     /// Runs one round of every poll that runs in the background.
     pub fn rounds(&self, now: Timestamp) {
-        self.sources(false).into_iter().for_each(|source| drop(self.round(source, now)));
+        self.sources(false)
+            .into_iter()
+            .for_each(|source| drop(self.round(source, now)));
     }
 
     /// The metrics of the role at `now`, after a round of the polls that run at each scrape.
@@ -63,42 +70,71 @@ impl<R: Role> Stage<R> {
     /// # Panics
     /// Samples were dropped.
     pub fn page(&self, now: Timestamp) -> String {
-        self.sources(true).into_iter().for_each(|source| drop(self.round(source, now)));
+        self.sources(true)
+            .into_iter()
+            .for_each(|source| drop(self.round(source, now)));
         let mut page = String::new();
         let dropped = write(self.role.as_ref(), now, &[], &mut page).all;
         assert_eq!(dropped, 0, "samples were dropped from the page:\n{page}");
         page
     }
 
-    /// The state of an item of a source after the last round; `None` if it was never read or no longer exists.
+    /// The state of an item of a source after the last round; `None` if it was never read or no
+    /// longer exists.
     #[must_use]
     pub fn state_of(&self, source: &str, item: &str) -> Option<&'static str> {
         let rows = self.role.results().health(Timestamp::default());
-        rows.into_iter().find(|row| row.source == source && row.item == item).map(|row| row.state)
+        rows.into_iter()
+            .find(|row| row.source == source && row.item == item)
+            .map(|row| row.state)
     }
 
     /// How often the poll of a source runs now.
     #[must_use]
     pub fn interval(&self, source: &str) -> Option<Duration> {
-        self.polls.borrow().iter().find(|poll| poll.source == source)?.interval()
+        self.polls
+            .borrow()
+            .iter()
+            .find(|poll| poll.source == source)?
+            .interval()
     }
 
     /// Whether the poll of a source was nudged since the last call.
     #[must_use]
     pub fn is_nudged(&self, source: &str) -> bool {
-        self.polls.borrow().iter().any(|poll| poll.source == source && poll.nudge.wait(Duration::ZERO))
+        self.polls
+            .borrow()
+            .iter()
+            .any(|poll| poll.source == source && poll.nudge.wait(Duration::ZERO))
     }
 
     fn sources(&self, on_scrape: bool) -> BTreeSet<&'static str> {
         let polls = self.polls.borrow();
-        polls.iter().filter(|poll| poll.interval().is_none() == on_scrape).map(|poll| poll.source).collect()
+        polls
+            .iter()
+            .filter(|poll| poll.interval().is_none() == on_scrape)
+            .map(|poll| poll.source)
+            .collect()
     }
 }
 
-/// Runs a role's part of `setup` on the host below `root`, with `answers` as what the user types. Also returns what was printed.
-pub fn with_setup<T>(root: &Path, answers: &str, part: impl FnOnce(&mut Setup<'_>) -> T) -> (T, String) {
+/// Runs a role's part of `setup` on the host below `root`, with `answers` as what the user types.
+/// Also returns what was printed.
+pub fn with_setup<T>(
+    root: &Path,
+    answers: &str,
+    part: impl FnOnce(&mut Setup<'_>) -> T,
+) -> (T, String) {
     let (input, mut printed) = (&mut answers.as_bytes(), Vec::new());
     let output = &mut printed;
-    let outcome = part(&mut Setup { root, state: root, may_ask: true, is_undo: false, requested: &[], input, output });
+    let outcome = part(&mut Setup {
+        root,
+        state: root,
+        may_ask: true,
+        is_undo: false,
+        requested: &[],
+        input,
+        output,
+    });
     (outcome, String::from_utf8_lossy(&printed).into_owned())
 }

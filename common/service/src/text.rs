@@ -34,7 +34,11 @@ pub fn bytes(count: u64) -> String {
 #[must_use]
 pub fn listed<'a>(items: impl Iterator<Item = &'a str>) -> String {
     let items: Vec<_> = items.collect();
-    if items.is_empty() { "none".to_owned() } else { items.join(", ") }
+    if items.is_empty() {
+        "none".to_owned()
+    } else {
+        items.join(", ")
+    }
 }
 
 #[cfg(test)]
@@ -43,16 +47,26 @@ mod tests {
 
     #[test]
     fn a_time_has_one_unit() {
-        for (seconds, text) in
-            [(0, "0 s"), (119, "119 s"), (120, "2 min"), (7199, "119 min"), (7200, "2 h"), (172_800, "2 days")]
-        {
+        for (seconds, text) in [
+            (0, "0 s"),
+            (119, "119 s"),
+            (120, "2 min"),
+            (7199, "119 min"),
+            (7200, "2 h"),
+            (172_800, "2 days"),
+        ] {
             assert_eq!(span(Duration::from_secs(seconds)), text);
         }
     }
 
     #[test]
     fn a_size_has_one_digit() {
-        for (count, text) in [(0, "0.0 B"), (1023, "1023.0 B"), (5_905_580_032, "5.5 GiB"), (u64::MAX, "16383.9 PiB")] {
+        for (count, text) in [
+            (0, "0.0 B"),
+            (1023, "1023.0 B"),
+            (5_905_580_032, "5.5 GiB"),
+            (u64::MAX, "16383.9 PiB"),
+        ] {
             assert_eq!(bytes(count), text);
         }
     }

@@ -1,4 +1,5 @@
-//! The one way to write a file: it has its old content or its new content, also after a full disk, a kill or a power cut.
+//! The one way to write a file: it has its old content or its new content, also after a full disk,
+//! a kill or a power cut.
 //!
 //! The new content is written to a draft beside the file, synced, and renamed. All functions block.
 
@@ -24,13 +25,15 @@ const ACL_BYTES: usize = 64 * 1024;
 
 /// Who owns the written file, and who may read it.
 ///
-/// Without `Exactly`, a file that exists keeps its owner and group, as far as this process may give a file away.
+/// Without `Exactly`, a file that exists keeps its owner and group, as far as this process may give
+/// a file away.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Access {
     /// A file that exists keeps its permissions. A new one gets those of the umask.
     Usual,
-    /// A file that exists keeps its permissions. Everybody may read a new one, whatever the umask is.
+    /// A file that exists keeps its permissions. Everybody may read a new one, whatever the umask
+    /// is.
     Public,
     /// Only the owner may read it.
     Private,
@@ -45,7 +48,8 @@ pub enum Access {
     },
 }
 
-/// Writes a file whole. If `path` is a symbolic link, the file that it leads to is written. The folder must exist.
+/// Writes a file whole. If `path` is a symbolic link, the file that it leads to is written. The
+/// folder must exist.
 ///
 /// # Errors
 /// Those of [`Draft::new`] and [`Draft::commit`].
@@ -55,7 +59,8 @@ pub fn replace(path: &Path, content: impl AsRef<[u8]>, access: Access) -> io::Re
 
 /// The next content of a file, on disk beside it. It is deleted when it is dropped.
 ///
-/// For content that must be checked first, and for several files of which all or none should be replaced.
+/// For content that must be checked first, and for several files of which all or none should be
+/// replaced.
 #[derive(Debug)]
 pub struct Draft {
     name: DraftName,
@@ -80,7 +85,8 @@ impl Draft {
     /// Writes the next content of the file at `path`, or of the file that it links to.
     ///
     /// # Errors
-    /// As the system says. Also if `path` is no regular file, or is a link of one user to a file of another.
+    /// As the system says. Also if `path` is no regular file, or is a link of one user to a file of
+    /// another.
     pub fn new(path: &Path, content: impl AsRef<[u8]>, access: Access) -> io::Result<Draft> {
         Draft::beside(follow_links(path)?, content.as_ref(), access)
     }
@@ -90,14 +96,28 @@ impl Draft {
         remove_drafts(&target);
         // With one name for all, a process could rename the half-written draft of another.
         let mut path = prefix_of_drafts(target.clone().into());
-        path.push(format!("{:08x}{DRAFT_ENDING}", RandomState::new().hash_one(()) >> 32));
+        path.push(format!(
+            "{:08x}{DRAFT_ENDING}",
+            RandomState::new().hash_one(()) >> 32
+        ));
         // Nobody else may open it before it has its owner and permissions.
-        let mode = if access == Access::Usual && old.is_none() { 0o666 } else { 0o600 };
-        let created = OpenOptions::new().write(true).create_new(true).mode(mode).open(&path);
+        let mode = if access == Access::Usual && old.is_none() {
+            0o666
+        } else {
+            0o600
+        };
+        let created = OpenOptions::new()
+            .write(true)
+            .create_new(true)
+            .mode(mode)
+            .open(&path);
         let mut file = created.map_err(|error| match error.kind() {
             ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
                 let folder = folder_of(&target).display();
-                io::Error::new(error.kind(), format!("no file can be created in the directory {folder}: {error}"))
+                io::Error::new(
+                    error.kind(),
+                    format!("no file can be created in the directory {folder}: {error}"),
+                )
             }
             _ => error,
         })?;
@@ -116,10 +136,12 @@ impl Draft {
         &self.name.0
     }
 
-    /// Puts the draft in the place of the file. Returns the file, open at its end and locked since before anybody could see it.
+    /// Puts the draft in the place of the file. Returns the file, open at its end and locked since
+    /// before anybody could see it.
     ///
     /// # Errors
-    /// The file cannot be replaced, for example because it is a mount point; it is then unchanged. Or the folder cannot be synced.
+    /// The file cannot be replaced, for example because it is a mount point; it is then unchanged.
+    /// Or the folder cannot be synced.
     pub fn commit(mut self) -> io::Result<File> {
         fs::rename(self.path(), &self.target).map_err(|error| match error.kind() {
             ErrorKind::ResourceBusy => io::Error::new(
@@ -134,21 +156,32 @@ impl Draft {
     }
 }
 
-/// Writes a draft beside `path` itself, even if that is a link, for a program that checks it. The caller deletes it.
+/// Writes a draft beside `path` itself, even if that is a link, for a program that checks it. The
+/// caller deletes it.
 ///
 /// # Errors
 /// As the system says.
-pub fn write_for_check(path: &Path, content: impl AsRef<[u8]>, access: Access) -> io::Result<PathBuf> {
-    Draft::beside(path.to_owned(), content.as_ref(), access).map(|mut draft| std::mem::take(&mut draft.name.0))
+pub fn write_for_check(
+    path: &Path,
+    content: impl AsRef<[u8]>,
+    access: Access,
+) -> io::Result<PathBuf> {
+    Draft::beside(path.to_owned(), content.as_ref(), access)
+        .map(|mut draft| std::mem::take(&mut draft.name.0))
 }
 
-/// Deletes the drafts that killed processes have left beside a file. Each write of the file does this too.
+/// Deletes the drafts that killed processes have left beside a file. Each write of the file does
+/// this too.
 pub fn remove_drafts(path: &Path) {
     let prefix = prefix_of_drafts(path.file_name().unwrap_or_default().to_owned());
-    for entry in fs::read_dir(folder_of(path)).into_iter().flatten().flatten() {
+    for entry in fs::read_dir(folder_of(path))
+        .into_iter()
+        .flatten()
+        .flatten()
+    {
         let name = entry.file_name();
-        let is_draft =
-            name.as_bytes().starts_with(prefix.as_bytes()) && name.as_bytes().ends_with(DRAFT_ENDING.as_bytes());
+        let is_draft = name.as_bytes().starts_with(prefix.as_bytes())
+            && name.as_bytes().ends_with(DRAFT_ENDING.as_bytes());
         if is_draft && !is_locked(&entry.path()) {
             let _ = fs::remove_file(entry.path());
         }
@@ -175,11 +208,16 @@ fn prefix_of_drafts(mut file: OsString) -> OsString {
 }
 
 fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+    path.parent()
+        .filter(|folder| !folder.as_os_str().is_empty())
+        .unwrap_or(Path::new("."))
 }
 
 fn is_locked(path: &Path) -> bool {
-    let file = OpenOptions::new().read(true).custom_flags(O_NOFOLLOW | O_NONBLOCK).open(path);
+    let file = OpenOptions::new()
+        .read(true)
+        .custom_flags(O_NOFOLLOW | O_NONBLOCK)
+        .open(path);
     file.is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }
 
@@ -187,20 +225,37 @@ fn is_locked(path: &Path) -> bool {
 fn follow_links(path: &Path) -> io::Result<PathBuf> {
     // Renaming would put a file in the place of `/dev/null`.
     if fs::metadata(path).is_ok_and(|found| !found.is_file()) {
-        return Err(io::Error::new(ErrorKind::InvalidInput, "it is not a regular file"));
+        return Err(io::Error::new(
+            ErrorKind::InvalidInput,
+            "it is not a regular file",
+        ));
     }
     let (mut path, mut makers) = (path.to_owned(), Vec::new());
-    while let Some(link) = fs::symlink_metadata(&path).ok().filter(Metadata::is_symlink) {
+    while let Some(link) = fs::symlink_metadata(&path)
+        .ok()
+        .filter(Metadata::is_symlink)
+    {
         if makers.len() == MOST_LINKS {
             return Err(nix::errno::Errno::ELOOP.into());
         }
         makers.push(link.uid());
         path = folder_of(&path).join(fs::read_link(&path)?);
     }
-    // Root also writes into folders of services. A link that a service has made there must not choose the file.
-    for maker in makers.into_iter().filter(|maker| ![0, geteuid().as_raw()].contains(maker)) {
-        if fs::metadata(&path).or_else(|_| fs::metadata(folder_of(&path)))?.uid() != maker {
-            let why = format!("it is a link of the user {maker} to {}, which belongs to another user", path.display());
+    // Root also writes into folders of services. A link that a service has made there must not
+    // choose the file.
+    for maker in makers
+        .into_iter()
+        .filter(|maker| ![0, geteuid().as_raw()].contains(maker))
+    {
+        if fs::metadata(&path)
+            .or_else(|_| fs::metadata(folder_of(&path)))?
+            .uid()
+            != maker
+        {
+            let why = format!(
+                "it is a link of the user {maker} to {}, which belongs to another user",
+                path.display()
+            );
             return Err(io::Error::new(ErrorKind::InvalidInput, why));
         }
     }
@@ -208,7 +263,12 @@ fn follow_links(path: &Path) -> io::Result<PathBuf> {
 }
 
 /// Gives the empty draft its owner and permissions. `old` is the file at `target`, if there is one.
-fn set_access(draft: &File, access: Access, target: &Path, old: Option<&Metadata>) -> io::Result<()> {
+fn set_access(
+    draft: &File,
+    access: Access,
+    target: &Path,
+    old: Option<&Metadata>,
+) -> io::Result<()> {
     let old = old.map(|old| (old.uid(), old.gid(), old.mode() & 0o777));
     match (access, old) {
         (Access::Exactly { owner, group, mode }, _) => {
@@ -221,14 +281,22 @@ fn set_access(draft: &File, access: Access, target: &Path, old: Option<&Metadata
             let has_group = keep_owner(draft, owner, group)?;
             copy_acl(draft, has_group.then_some(target))?;
             // Another group may do no more than everybody.
-            set_mode(draft, if has_group { mode } else { mode & 0o707 | (mode & 0o007) << 3 })
+            set_mode(
+                draft,
+                if has_group {
+                    mode
+                } else {
+                    mode & 0o707 | (mode & 0o007) << 3
+                },
+            )
         }
         (Access::Public, None) => set_mode(draft, 0o644),
         (Access::Usual | Access::Private, None) => Ok(()),
     }
 }
 
-/// Returns whether the draft has the group. Only root may give a file away, and our services may not call `chown` at all.
+/// Returns whether the draft has the group. Only root may give a file away, and our services may
+/// not call `chown` at all.
 fn keep_owner(draft: &File, owner: u32, group: u32) -> io::Result<bool> {
     let new = draft.metadata()?;
     if new.uid() != owner {
@@ -239,10 +307,15 @@ fn keep_owner(draft: &File, owner: u32, group: u32) -> io::Result<bool> {
 
 /// File systems such as FAT have one mode for all files, and refuse the call.
 fn set_mode(draft: &File, mode: u32) -> io::Result<()> {
-    if draft.metadata()?.mode() & 0o777 == mode { Ok(()) } else { draft.set_permissions(Permissions::from_mode(mode)) }
+    if draft.metadata()?.mode() & 0o777 == mode {
+        Ok(())
+    } else {
+        draft.set_permissions(Permissions::from_mode(mode))
+    }
 }
 
-/// Gives the draft the access control list of a file, or none, in place of the one that it has inherited from its folder.
+/// Gives the draft the access control list of a file, or none, in place of the one that it has
+/// inherited from its folder.
 fn copy_acl(draft: &File, from: Option<&Path>) -> io::Result<()> {
     let mut list = vec![0; ACL_BYTES];
     match from.and_then(|from| getxattr(from, ACL, &mut list[..]).ok()) {
@@ -253,11 +326,23 @@ fn copy_acl(draft: &File, from: Option<&Path>) -> io::Result<()> {
     Ok(())
 }
 
-/// Without this, the old file may be back after a power cut, although a file that was written later depends on the new one.
+/// Without this, the old file may be back after a power cut, although a file that was written later
+/// depends on the new one.
 fn sync_folder(folder: &Path) -> io::Result<()> {
-    match OpenOptions::new().read(true).open(folder).and_then(|folder| folder.sync_all()) {
+    match OpenOptions::new()
+        .read(true)
+        .open(folder)
+        .and_then(|folder| folder.sync_all())
+    {
         // The folder may be written but not read, or its file system cannot sync folders.
-        Err(error) if matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::InvalidInput) => Ok(()),
+        Err(error)
+            if matches!(
+                error.kind(),
+                ErrorKind::PermissionDenied | ErrorKind::InvalidInput
+            ) =>
+        {
+            Ok(())
+        }
         synced => synced,
     }
 }

@@ -1,8 +1,8 @@
 //! A thread for blocking work that the event loop can wait for with a deadline.
 //!
-//! A worker runs one round at a time and has no queue. Callers that ask while a round is running share its result. When the
-//! deadline of a caller passes, the round continues without it. A thread that hangs is left alone: it cannot be killed, and a
-//! second one would hang in the same place.
+//! A worker runs one round at a time and has no queue. Callers that ask while a round is running
+//! share its result. When the deadline of a caller passes, the round continues without it. A thread
+//! that hangs is left alone: it cannot be killed, and a second one would hang in the same place.
 
 use std::io;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -66,17 +66,27 @@ struct State {
 }
 
 impl<T: Send + Sync + 'static> Worker<T> {
-    /// Starts the thread `name` (`ps` shows the first 15 characters), which calls `work` for each round.
+    /// Starts the thread `name` (`ps` shows the first 15 characters), which calls `work` for each
+    /// round.
     ///
     /// # Errors
     /// The thread cannot be started.
-    pub fn start(name: &str, mut work: impl FnMut(Timestamp) -> T + Send + 'static) -> io::Result<Worker<T>> {
+    pub fn start(
+        name: &str,
+        mut work: impl FnMut(Timestamp) -> T + Send + 'static,
+    ) -> io::Result<Worker<T>> {
         let state = Arc::new(Mutex::new(State::default()));
         let (wake, asked) = sync_channel(1);
         let (finish, finished) = watch::channel(None);
         let shared = Arc::clone(&state);
-        thread::Builder::new().name(name.to_owned()).spawn(move || run(&asked, &shared, &finish, &mut work))?;
-        Ok(Worker { state, wake, finished })
+        thread::Builder::new()
+            .name(name.to_owned())
+            .spawn(move || run(&asked, &shared, &finish, &mut work))?;
+        Ok(Worker {
+            state,
+            wake,
+            finished,
+        })
     }
 
     /// Joins the running round, or begins one if none is running. Never waits.
@@ -89,18 +99,29 @@ impl<T: Send + Sync + 'static> Worker<T> {
             return Ok(ticket);
         }
         let number = state.last + 1;
-        let ticket = Ticket { number, since: Timestamp::now(), begun: Instant::now() };
+        let ticket = Ticket {
+            number,
+            since: Timestamp::now(),
+            begun: Instant::now(),
+        };
         self.wake.try_send(()).map_err(|_| Missed::Gone)?;
-        *state = State { last: number, running: Some(ticket) };
+        *state = State {
+            last: number,
+            running: Some(ticket),
+        };
         Ok(ticket)
     }
 
-    /// Waits for the result of a round until `deadline` after its beginning. A caller that joins a round which is late already
-    /// does not wait.
+    /// Waits for the result of a round until `deadline` after its beginning. A caller that joins a
+    /// round which is late already does not wait.
     ///
     /// # Errors
     /// [`Missed`].
-    pub async fn finished_within(&self, ticket: Ticket, deadline: Duration) -> Result<Arc<Round<T>>, Missed> {
+    pub async fn finished_within(
+        &self,
+        ticket: Ticket,
+        deadline: Duration,
+    ) -> Result<Arc<Round<T>>, Missed> {
         let finishing = tokio::time::timeout_at(ticket.begun + deadline, self.finished(ticket));
         finishing.await.map_err(|_| Missed::Late(ticket.since))?
     }
@@ -111,13 +132,17 @@ impl<T: Send + Sync + 'static> Worker<T> {
     /// [`Missed::Gone`].
     pub async fn finished(&self, ticket: Ticket) -> Result<Arc<Round<T>>, Missed> {
         let mut finished = self.finished.clone();
-        let there = |round: &Option<Arc<Round<T>>>| round.as_ref().is_some_and(|round| round.number >= ticket.number);
+        let there = |round: &Option<Arc<Round<T>>>| {
+            round
+                .as_ref()
+                .is_some_and(|round| round.number >= ticket.number)
+        };
         let round = finished.wait_for(there).await.map_err(|_| Missed::Gone)?;
         round.clone().ok_or(Missed::Gone)
     }
 
-    /// The result of a round that begins after this call, however long it takes. One that is running may have missed what has
-    /// just changed.
+    /// The result of a round that begins after this call, however long it takes. One that is
+    /// running may have missed what has just changed.
     ///
     /// # Errors
     /// [`Missed::Gone`].
@@ -147,7 +172,12 @@ fn run<T>(
         let value = work(started);
         let mut state = lock(state);
         state.running = None;
-        let round = Round { value, started, took: started.elapsed(), number: state.last };
+        let round = Round {
+            value,
+            started,
+            took: started.elapsed(),
+            number: state.last,
+        };
         drop(state);
         finish.send_replace(Some(Arc::new(round)));
     }

@@ -13,31 +13,53 @@ use gjallarhorn_service::whole_file::{self, Access};
 const LIMIT_BYTES: usize = 16 << 20;
 
 /// Root writes, everybody reads.
-pub const PUBLIC: Access = Access::Exactly { owner: 0, group: 0, mode: 0o644 };
+pub const PUBLIC: Access = Access::Exactly {
+    owner: 0,
+    group: 0,
+    mode: 0o644,
+};
 
 /// Root writes, the group reads.
 pub fn private(group: u32) -> Access {
-    Access::Exactly { owner: 0, group, mode: 0o640 }
+    Access::Exactly {
+        owner: 0,
+        group,
+        mode: 0o640,
+    }
 }
 
 /// Owner, group and mode; `None` if there is no such file.
 pub fn rights(path: &Path) -> Option<Access> {
     let file = fs::metadata(path).ok()?;
-    Some(Access::Exactly { owner: file.uid(), group: file.gid(), mode: file.mode() & 0o777 })
+    Some(Access::Exactly {
+        owner: file.uid(),
+        group: file.gid(),
+        mode: file.mode() & 0o777,
+    })
 }
 
 /// The text of a file, if there is one.
 pub fn read(path: &Path) -> Result<Option<String>> {
-    let exists = path.try_exists().with_context(|| format!("read {}", path.display()))?;
-    Ok(if exists { Some(bounded::read_text(path, LIMIT_BYTES)?) } else { None })
+    let exists = path
+        .try_exists()
+        .with_context(|| format!("read {}", path.display()))?;
+    Ok(if exists {
+        Some(bounded::read_text(path, LIMIT_BYTES)?)
+    } else {
+        None
+    })
 }
 
 /// Replaces a file, or the one that it links to, for instance in a folder under version control.
-/// With exact rights, the link may be another user's: `chown -R` gives a server the links in its folder.
+/// With exact rights, the link may be another user's: `chown -R` gives a server the links in its
+/// folder.
 pub fn replace(path: &Path, text: &str, rights: Access) -> Result<()> {
-    let linked = fs::canonicalize(path).ok().filter(|_| matches!(rights, Access::Exactly { .. }));
+    let linked = fs::canonicalize(path)
+        .ok()
+        .filter(|_| matches!(rights, Access::Exactly { .. }));
     let folder = path.parent().context("a file has a folder")?;
-    whole_file::create_public_folders(folder).with_context(|| format!("create {}", folder.display()))?;
+    whole_file::create_public_folders(folder)
+        .with_context(|| format!("create {}", folder.display()))?;
     let written = whole_file::replace(linked.as_deref().unwrap_or(path), text, rights);
     written.with_context(|| format!("write {}", path.display()))
 }
@@ -51,7 +73,10 @@ pub fn remove_drafts(path: &Path) {
 
 /// The folders that a file needs and that do not exist, the outermost first.
 pub(crate) fn missing_folders(path: &Path) -> Vec<PathBuf> {
-    let missing = path.ancestors().skip(1).take_while(|folder| !folder.as_os_str().is_empty() && !folder.exists());
+    let missing = path
+        .ancestors()
+        .skip(1)
+        .take_while(|folder| !folder.as_os_str().is_empty() && !folder.exists());
     let mut folders: Vec<PathBuf> = missing.map(Path::to_owned).collect();
     folders.reverse();
     folders

@@ -1,6 +1,7 @@
 //! What `--undo` needs to know: the files as they were before `setup` first changed them.
 //!
-//! It is written before them, so it is right wherever a run is killed: each file then has its old text or one that is listed here.
+//! It is written before them, so it is right wherever a run is killed: each file then has its old
+//! text or one that is listed here.
 
 use std::path::{Path, PathBuf};
 
@@ -52,7 +53,8 @@ pub struct Entry<R> {
 impl<R> Entry<R> {
     /// Whether a person has changed the file since.
     pub fn is_edited(&self, now: Option<&str>) -> bool {
-        let is_own = |text: &str| self.kind == Kind::Generated || self.written.contains(&hash(text));
+        let is_own =
+            |text: &str| self.kind == Kind::Generated || self.written.contains(&hash(text));
         now != self.before.as_deref() && !now.is_some_and(is_own)
     }
 
@@ -63,7 +65,11 @@ impl<R> Entry<R> {
 
     /// A text without our lines.
     fn reverted(&self, text: &str) -> Result<String> {
-        let reverted = self.edits.iter().rev().try_fold(text.to_owned(), |text, edit| edit.revert(&text));
+        let reverted = self
+            .edits
+            .iter()
+            .rev()
+            .try_fold(text.to_owned(), |text, edit| edit.revert(&text));
         reverted.with_context(|| self.path.display().to_string())
     }
 }
@@ -72,7 +78,13 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
     /// An empty one if there is none.
     pub fn load(path: &Path) -> Result<Self> {
         let Some(text) = disk::read(path)? else {
-            return Ok(Record { version: VERSION, is_loaded: false, is_proven: false, files: vec![], folders: vec![] });
+            return Ok(Record {
+                version: VERSION,
+                is_loaded: false,
+                is_proven: false,
+                files: vec![],
+                folders: vec![],
+            });
         };
         // The parser's error could quote a password.
         let record = serde_json::from_str::<Self>(&text).ok().with_context(|| {
@@ -81,7 +93,11 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
                 path.display()
             )
         })?;
-        ensure!(record.version == VERSION, "a newer version wrote {}. Install that version again", path.display());
+        ensure!(
+            record.version == VERSION,
+            "a newer version wrote {}. Install that version again",
+            path.display()
+        );
         Ok(record)
     }
 
@@ -95,7 +111,10 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
 
     /// Whether a run has added an item with this comment to somebody's file.
     pub fn has_edit(&self, comment: &str) -> bool {
-        self.files.iter().flat_map(|entry| &entry.edits).any(|edit| edit.comment() == comment)
+        self.files
+            .iter()
+            .flat_map(|entry| &entry.edits)
+            .any(|edit| edit.comment() == comment)
     }
 
     /// Notes a change before it is made.
@@ -105,12 +124,31 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
                 self.folders.push(folder);
             }
         }
-        let File { path, kind, reader, check, old, .. } = file.clone();
+        let File {
+            path,
+            kind,
+            reader,
+            check,
+            old,
+            ..
+        } = file.clone();
         // Generated files that are there already are the package's.
-        if !self.files.iter().any(|entry| entry.path == path) && (kind != Kind::Generated || old.is_none()) {
-            self.files.push(Entry { path, kind, reader, check, before: old, written: Vec::new(), edits: Vec::new() });
+        if !self.files.iter().any(|entry| entry.path == path)
+            && (kind != Kind::Generated || old.is_none())
+        {
+            self.files.push(Entry {
+                path,
+                kind,
+                reader,
+                check,
+                before: old,
+                written: Vec::new(),
+                edits: Vec::new(),
+            });
         }
-        let Some(entry) = self.files.iter_mut().find(|entry| entry.path == file.path) else { return Ok(()) };
+        let Some(entry) = self.files.iter_mut().find(|entry| entry.path == file.path) else {
+            return Ok(());
+        };
         let old = file.old.as_deref();
         let is_edited = old.is_some() && entry.is_edited(old);
         if is_edited && entry.has_edits() {
@@ -119,34 +157,68 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
             entry.written = old.map(hash).into_iter().collect();
         }
         if !is_edited || entry.has_edits() {
-            entry.written.extend(file.new.as_deref().map(hash).filter(|hash| !entry.written.contains(hash)));
+            entry.written.extend(
+                file.new
+                    .as_deref()
+                    .map(hash)
+                    .filter(|hash| !entry.written.contains(hash)),
+            );
         }
-        let edits: Vec<Edit> = file.edits.iter().filter(|edit| !entry.edits.contains(edit)).cloned().collect();
+        let edits: Vec<Edit> = file
+            .edits
+            .iter()
+            .filter(|edit| !entry.edits.contains(edit))
+            .cloned()
+            .collect();
         entry.edits.extend(edits);
         Ok(())
     }
 
-    /// What gives each file its old bytes, except those that stay. From a file that a person has edited, only our lines are removed.
+    /// What gives each file its old bytes, except those that stay. From a file that a person has
+    /// edited, only our lines are removed.
     pub fn undo(&self, stay: &[PathBuf]) -> Result<Vec<File<R>>> {
-        let mut entries: Vec<_> = self.files.iter().rev().filter(|entry| !stay.contains(&entry.path)).collect();
+        let mut entries: Vec<_> = self
+            .files
+            .iter()
+            .rev()
+            .filter(|entry| !stay.contains(&entry.path))
+            .collect();
         // Configurations come first, so that none names a file that is gone.
         entries.sort_by_key(|entry| std::cmp::Reverse(entry.kind));
         let mut files = Vec::new();
         for entry in entries {
-            let mut file = File::new(&entry.path, entry.kind, entry.reader, "", entry.before.clone())?;
+            let mut file = File::new(
+                &entry.path,
+                entry.kind,
+                entry.reader,
+                "",
+                entry.before.clone(),
+            )?;
             // A file that a person has deleted stays deleted.
-            let Some(now) = file.old.clone() else { continue };
-            let (is_edited, mut what) = (entry.is_edited(Some(&now)), "these changes are undone too");
+            let Some(now) = file.old.clone() else {
+                continue;
+            };
+            let (is_edited, mut what) =
+                (entry.is_edited(Some(&now)), "these changes are undone too");
             if is_edited && entry.has_edits() {
-                (file.new, what) = (Some(entry.reverted(&now)?), "only the items that it added are removed");
+                (file.new, what) = (
+                    Some(entry.reverted(&now)?),
+                    "only the items that it added are removed",
+                );
             }
             if is_edited && file.is_needed() {
-                print(&format!("{} was changed after the setup: {what}. A copy is kept.\n", entry.path.display()));
+                print(&format!(
+                    "{} was changed after the setup: {what}. A copy is kept.\n",
+                    entry.path.display()
+                ));
                 let copy = entry.path.with_added_extension("before-undo");
                 let copy = File::new(&copy, Kind::Secret, entry.reader, "the copy", Some(now))?;
                 files.push(copy.with_rights(file.rights));
             }
-            files.push(File { check: entry.check.clone(), ..file });
+            files.push(File {
+                check: entry.check.clone(),
+                ..file
+            });
         }
         Ok(files)
     }

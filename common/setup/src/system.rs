@@ -17,18 +17,31 @@ const LAST_LINES: usize = 15;
 /// # Errors
 /// It fails; the error has the end of what it printed.
 pub fn run(seconds: u32, words: &[impl AsRef<OsStr>]) -> Result<String> {
-    let shown = words.iter().map(|word| word.as_ref().to_string_lossy()).collect::<Vec<_>>().join(" ");
+    let shown = words
+        .iter()
+        .map(|word| word.as_ref().to_string_lossy())
+        .collect::<Vec<_>>()
+        .join(" ");
     let mut command = Command::new("timeout");
     // In the foreground, it gets Ctrl-C too.
-    command.args(["--foreground", &seconds.to_string()]).args(words).stdin(Stdio::null());
-    let output = command.env("DEBIAN_FRONTEND", "noninteractive").output().with_context(|| format!("run {shown}"))?;
+    command
+        .args(["--foreground", &seconds.to_string()])
+        .args(words)
+        .stdin(Stdio::null());
+    let output = command
+        .env("DEBIAN_FRONTEND", "noninteractive")
+        .output()
+        .with_context(|| format!("run {shown}"))?;
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     if output.status.code() == Some(124) {
         bail!("`{shown}` did not end within {seconds} s");
     } else if !output.status.success() {
         let all = format!("{text}\n{}", String::from_utf8_lossy(&output.stderr));
         let lines: Vec<&str> = all.lines().filter(|line| !line.trim().is_empty()).collect();
-        bail!("`{shown}` failed:\n    {}", lines[lines.len().saturating_sub(LAST_LINES)..].join("\n    "));
+        bail!(
+            "`{shown}` failed:\n    {}",
+            lines[lines.len().saturating_sub(LAST_LINES)..].join("\n    ")
+        );
     }
     Ok(text)
 }

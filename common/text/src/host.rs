@@ -1,11 +1,14 @@
-//! The host in an address, such as the label `instance`. Nothing is validated: any other text stays as it is.
+//! The host in an address, such as the label `instance`. Nothing is validated: any other text stays
+//! as it is.
 
 /// `odin.lan` for `odin.lan:9100`. An IPv6 address keeps its brackets, as a URL needs them.
 #[must_use]
 pub fn without_port(address: &str) -> &str {
     match address.rsplit_once(':') {
         // The end of `fd00::1` is not a port.
-        Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) && !is_ip(address) => host,
+        Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) && !is_ip(address) => {
+            host
+        }
         _ => address,
     }
 }
@@ -19,7 +22,9 @@ pub fn bare(address: &str) -> &str {
 /// Whether a host is an IP address, with or without brackets.
 #[must_use]
 pub fn is_ip(host: &str) -> bool {
-    host.trim_matches(['[', ']']).parse::<std::net::IpAddr>().is_ok()
+    host.trim_matches(['[', ']'])
+        .parse::<std::net::IpAddr>()
+        .is_ok()
 }
 
 /// `Odin` for `Odin.home.arpa`. An IP address stays whole.
@@ -38,7 +43,13 @@ mod tests {
     #[test]
     fn only_a_port_and_a_domain_are_cut_off() {
         let addresses = ["3d.lan:80", "10.0.0.2:80", "[fd00::1]:80", "fd00::1", "a:b"];
-        assert_eq!(addresses.map(without_port), ["3d.lan", "10.0.0.2", "[fd00::1]", "fd00::1", "a:b"]);
-        assert_eq!(addresses.map(bare).map(short), ["3d", "10.0.0.2", "fd00::1", "fd00::1", "a:b"]);
+        assert_eq!(
+            addresses.map(without_port),
+            ["3d.lan", "10.0.0.2", "[fd00::1]", "fd00::1", "a:b"]
+        );
+        assert_eq!(
+            addresses.map(bare).map(short),
+            ["3d", "10.0.0.2", "fd00::1", "fd00::1", "a:b"]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`BackupExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`BackupExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -32,7 +33,8 @@ pub struct BackupExporter;
 impl Exporter for BackupExporter {
     type Config = Config;
 
-    const ABOUT: &str = "Whether every backup was made when it was due, and holds what it usually does.";
+    const ABOUT: &str =
+        "Whether every backup was made when it was due, and holds what it usually does.";
     const PORT: u16 = 19138;
     const TABLE: &[&Definition] = TABLE;
     const RULES: &str = include_str!("../../../rules/essential/backup.yaml");
@@ -45,7 +47,8 @@ impl Exporter for BackupExporter {
     /// The targets of the configuration, in words.
     ///
     /// # Errors
-    /// `absent` if there are none: nobody can guess which backups a house relies on. `oversized` if there are too many.
+    /// `absent` if there are none: nobody can guess which backups a house relies on. `oversized` if
+    /// there are too many.
     fn look(config: &Config, _root: &Path) -> Result<String, Failure> {
         let names: Vec<&str> = config.targets.keys().map(String::as_str).collect();
         match names.len() {
@@ -66,11 +69,19 @@ impl Exporter for BackupExporter {
     ///
     /// # Errors
     /// `malformed`: a schedule or a time zone of the configuration is wrong.
-    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    fn build(
+        config: &Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
         Ok(Arc::new(Backup::new(config, root, state, health)?))
     }
 
-    fn configure(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Result<Option<Edit>, SetupError> {
+    fn configure(
+        file: &ConfigFile<'_, Config>,
+        setup: &mut Setup<'_>,
+    ) -> Result<Option<Edit>, SetupError> {
         crate::setup::targets::add(file, setup)
     }
 
@@ -85,7 +96,8 @@ impl Exporter for BackupExporter {
 
 gjallarhorn_service::deprecated_role_names!(BackupExporter);
 
-/// For the verb `check`: a line for each target whose `replica-of` names a dataset that does not exist. Blocks.
+/// For the verb `check`: a line for each target whose `replica-of` names a dataset that does not
+/// exist. Blocks.
 #[must_use]
 pub fn missing_originals(config: &Config, root: &Path) -> Vec<String> {
     check::missing_originals(&config.targets, root)
@@ -106,24 +118,41 @@ impl Role for Backup {
             let [samples, left_out] = backup.page(now);
             backup.results.put(TARGETS, "", now, samples);
             backup.results.put(TARGETS, "left out", now, left_out);
-            backup.coverage.iter().for_each(|coverage| coverage.show(TARGETS, now));
+            backup
+                .coverage
+                .iter()
+                .for_each(|coverage| coverage.show(TARGETS, now));
             Ok(())
         });
-        let targets = self.targets.iter().enumerate().filter_map(|(index, target)| {
-            let mut source = lock(&target.source).take()?;
-            let backup = Arc::clone(&self);
-            let (usual, pace) = (target.interval, Pace::new(target.interval));
-            let next = pace.clone();
-            let read = move |now| {
-                let outcome = backup.read(&backup.targets[index], source.as_mut(), now);
-                next.set(source.next_in().map_or(usual, |sooner| sooner.min(usual)));
-                outcome
-            };
-            let poll = Poll::every(target.interval, target.kind, read).item(&target.name).deadline(DEADLINE);
-            Some(poll.place(&target.place).paced_by(&pace).nudged_by(&target.nudge))
-        });
+        let targets = self
+            .targets
+            .iter()
+            .enumerate()
+            .filter_map(|(index, target)| {
+                let mut source = lock(&target.source).take()?;
+                let backup = Arc::clone(&self);
+                let (usual, pace) = (target.interval, Pace::new(target.interval));
+                let next = pace.clone();
+                let read = move |now| {
+                    let outcome = backup.read(&backup.targets[index], source.as_mut(), now);
+                    next.set(source.next_in().map_or(usual, |sooner| sooner.min(usual)));
+                    outcome
+                };
+                let poll = Poll::every(target.interval, target.kind, read)
+                    .item(&target.name)
+                    .deadline(DEADLINE);
+                Some(
+                    poll.place(&target.place)
+                        .paced_by(&pace)
+                        .nudged_by(&target.nudge),
+                )
+            });
         let lists = self.coverage.iter().flat_map(Coverage::polls);
-        std::iter::once(page).chain(targets).chain(lists).chain(self.pings.iter().map(Pings::poll)).collect()
+        std::iter::once(page)
+            .chain(targets)
+            .chain(lists)
+            .chain(self.pings.iter().map(Pings::poll))
+            .collect()
     }
 
     fn explain(&self, now: Timestamp) -> String {

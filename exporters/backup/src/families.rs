@@ -1,7 +1,8 @@
 //! The family table of the backup role: every name, help, type, unit and label it can say.
 //!
-//! Times of backups are shown as long as they are known: an old time is old on its face. What only holds at the moment of a
-//! reading (a running backup, free space, locks) disappears when the source cannot be read.
+//! Times of backups are shown as long as they are known: an old time is old on its face. What only
+//! holds at the moment of a reading (a running backup, free space, locks) disappears when the
+//! source cannot be read.
 
 use gjallarhorn_metrics::{families, label_values};
 
@@ -11,7 +12,8 @@ use crate::model::{Outcome, PartState, Place};
 use crate::source::{KINDS, Method};
 
 label_values! {
-    /// The series of an item by how much they are needed. Those of the last class are left out first.
+    /// The series of an item by how much they are needed. Those of the last class are left out
+    /// first.
     pub enum Class {
         /// What tells that a backup is overdue.
         Deadlines = "deadlines",
@@ -23,33 +25,38 @@ label_values! {
 }
 
 families! {
-    /// 1 for each target of the configuration: the kind of its source, how it is known when a backup was made (noted by the tool, or
-    /// only the time of a file, which a copy changes), and where its backups are.
+    /// 1 for each target of the configuration: the kind of its source, how it is known when a
+    /// backup was made (noted by the tool, or only the time of a file, which a copy changes), and
+    /// where its backups are.
     pub TARGET_INFO = gauge "backup_target_info" None [target, kind: KINDS, method: Method::WORDS, location];
-    /// When the newest good backup was complete: one that the tool calls a success, that is not empty and has not lost over 99 %
-    /// of its size. 0 if there is none.
+    /// When the newest good backup was complete: one that the tool calls a success, that is not
+    /// empty and has not lost over 99 % of its size. 0 if there is none.
     pub LAST_SUCCESS = gauge "backup_last_success_timestamp_seconds" Seconds [target, item];
     /// The moment that a restore of the newest good backup brings back: when the backup started.
     pub LAST_SUCCESS_START = gauge "backup_last_success_start_timestamp_seconds" Seconds [target, item];
-    /// If no newer good backup is complete by then, it is overdue. From the schedule, the usual duration and the grace time. No
-    /// series for backups that are made by hand.
+    /// If no newer good backup is complete by then, it is overdue. From the schedule, the usual
+    /// duration and the grace time. No series for backups that are made by hand.
     pub DEADLINE = gauge "backup_deadline_timestamp_seconds" Seconds [target, item];
     /// Time from one expected backup to the next.
     pub INTERVAL = gauge "backup_expected_interval_seconds" Seconds [target, item];
     /// Since when backups are expected: when the exporter first read this target or item.
     pub FIRST_SEEN = gauge "backup_first_seen_timestamp_seconds" Seconds [target, item];
-    /// How often the newest good backup was gone at the next reading: deleted, or the repository was replaced.
+    /// How often the newest good backup was gone at the next reading: deleted, or the repository
+    /// was replaced.
     pub LOST = counter "backup_lost_total" None [target, item];
-    /// 1 if the schedule is switched off in the source (a suspended CronJob, a paused Velero schedule).
+    /// 1 if the schedule is switched off in the source (a suspended CronJob, a paused Velero
+    /// schedule).
     pub PAUSED = gauge "backup_paused" None [target, item];
-    /// 1 for each volume or folder that had data in a good backup, with how it is in the newest good one.
+    /// 1 for each volume or folder that had data in a good backup, with how it is in the newest
+    /// good one.
     pub PART = gauge "backup_part_state" None [target, item, part, state: PartState::WORDS];
     /// 1 for each volume that the newest backup failed to copy (Velero).
     pub PART_FAILED = gauge "backup_part_failed" None [target, item, part];
-    /// Since when the schedule or the original of an item is gone. Shown for 30 days; the item has no other series.
+    /// Since when the schedule or the original of an item is gone. Shown for 30 days; the item has
+    /// no other series.
     pub REMOVED = gauge "backup_removed_timestamp_seconds" Seconds [target, item];
-    /// The last good backup of an item that is not watched any more, or 0: `retired` names it, or it is older than `forget-after`. The
-    /// item has no other series.
+    /// The last good backup of an item that is not watched any more, or 0: `retired` names it, or
+    /// it is older than `forget-after`. The item has no other series.
     pub FORGOTTEN = gauge "backup_forgotten_timestamp_seconds" Seconds [target, item, reason: &["retired", "old"]];
 
     /// When the newest backup was complete or failed, good or not.
@@ -83,30 +90,37 @@ families! {
     pub VERIFIED = gauge "backup_verified_timestamp_seconds" Seconds [target, item];
     /// When the stored data failed its newest verification. No series if that one was good.
     pub VERIFY_FAILED = gauge "backup_verify_failed_timestamp_seconds" Seconds [target, item];
-    /// When stored data was last read and was intact: a sample that the exporter read, or a verification that a job reported. 0 if never.
+    /// When stored data was last read and was intact: a sample that the exporter read, or a
+    /// verification that a job reported. 0 if never.
     pub READ_BACK = gauge "backup_read_back_timestamp_seconds" Seconds [target, item];
-    /// 1 for whether the exporter has read the newest snapshots back, or why not. Only for restic with a password.
+    /// 1 for whether the exporter has read the newest snapshots back, or why not. Only for restic
+    /// with a password.
     pub READ_BACK_STATE = gauge "backup_read_back_state" None [target, state: Progress::WORDS];
     /// What counts against `read-back-per-day` since 00:00 UTC.
     pub READ_BACK_BYTES = gauge "backup_read_back_today_bytes" Bytes [target];
-    /// 1 if reading back found an index, a pack, a tree or a chunk that is damaged or gone. No series until it was read back.
+    /// 1 if reading back found an index, a pack, a tree or a chunk that is damaged or gone. No
+    /// series until it was read back.
     pub DAMAGED = gauge "backup_damaged" None [target];
     /// Since when a backup has been running. No series while none is.
     pub RUNNING_SINCE = gauge "backup_running_since_timestamp_seconds" Seconds [target, item];
-    /// The time of the newest backup that is dated more than ten minutes in the future. It counts when that time has come. No series
-    /// without one.
+    /// The time of the newest backup that is dated more than ten minutes in the future. It counts
+    /// when that time has come. No series without one.
     pub IN_FUTURE = gauge "backup_in_future_timestamp_seconds" Seconds [target, item];
     /// Backups that are damaged. They are left out of all other numbers.
     pub UNREADABLE = gauge "backup_unreadable_snapshots" None [target];
-    /// A running backup that is not complete by then has taken too long: `max-runtime`, or three times the usual duration and the grace time.
+    /// A running backup that is not complete by then has taken too long: `max-runtime`, or three
+    /// times the usual duration and the grace time.
     pub RUN_DEADLINE = gauge "backup_run_deadline_timestamp_seconds" Seconds [target, item];
-    /// Locks of programs that do not run any more. They stop the next backup, or the deletion of old ones.
+    /// Locks of programs that do not run any more. They stop the next backup, or the deletion of
+    /// old ones.
     pub STALE_LOCKS = gauge "backup_stale_locks" None [target];
     /// Space left where the backups are stored.
     pub FREE = gauge "backup_free_bytes" Bytes [target];
-    /// 0 if the tool cannot use a place that it stores backups in: the next backup will fail. Only for tools that say so (Velero).
+    /// 0 if the tool cannot use a place that it stores backups in: the next backup will fail. Only
+    /// for tools that say so (Velero).
     pub STORE_AVAILABLE = gauge "backup_store_available" None [target, store];
-    /// Copies of an asset in which a good backup is and none is overdue, by where they are. An asset is named by its targets.
+    /// Copies of an asset in which a good backup is and none is overdue, by where they are. An
+    /// asset is named by its targets.
     pub ASSET_FRESH = gauge "backup_asset_fresh_copies" None [asset, place: Place::WORDS];
     /// How many fresh copies an asset needs in all places together, besides the original.
     pub ASSET_NEEDED = gauge "backup_asset_needed_copies" None [asset];
@@ -114,24 +128,31 @@ families! {
     pub ASSET_NEEDED_OFFSITE = gauge "backup_asset_needed_offsite_copies" None [asset];
     /// 1 if a part of the source could not be read: then the newest backup may be missing here.
     pub INCOMPLETE = gauge "backup_source_incomplete" None [target];
-    /// Targets of the configuration that are not watched, because there are more than 1,000. They have no other series.
+    /// Targets of the configuration that are not watched, because there are more than 1,000. They
+    /// have no other series.
     pub LEFT_OUT_TARGETS = gauge "backup_left_out_targets" None [];
-    /// Items of the target whose series are not on the page, because all targets together have more than 30,000. Details are left
-    /// out first, then what the essential alerts read, and deadlines last. No series if there are none.
+    /// Items of the target whose series are not on the page, because all targets together have more
+    /// than 30,000. Details are left out first, then what the essential alerts read, and deadlines
+    /// last. No series if there are none.
     pub LEFT_OUT_ITEMS = gauge "backup_left_out_items" None [target, what: Class::WORDS];
 
-    /// 1 for each PersistentVolumeClaim and each ZFS dataset with data: whether it has a copy on other disks, and why not. `target` is
-    /// that of its newest copy, or the one that leaves it out.
+    /// 1 for each PersistentVolumeClaim and each ZFS dataset with data: whether it has a copy on
+    /// other disks, and why not. `target` is that of its newest copy, or the one that leaves it
+    /// out.
     pub DATA_STATE = gauge "backup_data_state" None [type: DataType::WORDS, data, state: State::WORDS, reason: Reason::WORDS, target];
-    /// The moment that a restore of the newest copy of a claim or dataset brings back. A copy on other disks goes before any other.
+    /// The moment that a restore of the newest copy of a claim or dataset brings back. A copy on
+    /// other disks goes before any other.
     pub DATA_COPY = gauge "backup_data_copy_timestamp_seconds" Seconds [type: DataType::WORDS, data, target, tool: KINDS, place: Location::WORDS];
     /// Bytes in a dataset, or in a claim that is one, before compression.
     pub DATA_SIZE = gauge "backup_data_size_bytes" Bytes [type: DataType::WORDS, data];
-    /// When the last copy of a claim expires, if no new one is expected before. Otherwise 0. No series until Velero has been read.
+    /// When the last copy of a claim expires, if no new one is expected before. Otherwise 0. No
+    /// series until Velero has been read.
     pub DATA_EXPIRY = gauge "backup_data_expiry_timestamp_seconds" Seconds [type: DataType::WORDS, data];
-    /// For a claim that was created anew, while Velero has a Backup of the earlier one: 1 if it has under a quarter of those bytes.
+    /// For a claim that was created anew, while Velero has a Backup of the earlier one: 1 if it has
+    /// under a quarter of those bytes.
     pub DATA_RECREATED = gauge "backup_data_recreated_smaller" None [type: DataType::WORDS, data, target];
-    /// The last Backup of that earlier claim, and when its data expires. 0 if Velero does not say it.
+    /// The last Backup of that earlier claim, and when its data expires. 0 if Velero does not say
+    /// it.
     pub DATA_PREDECESSOR = gauge "backup_data_predecessor_expiry_timestamp_seconds" Seconds [type: DataType::WORDS, data, velero_backup];
 }
 
@@ -142,6 +163,13 @@ mod tests {
     #[test]
     fn the_table_is_good() {
         let findings = gjallarhorn_metrics::lint::tables(&[TABLE]);
-        assert!(findings.is_empty(), "{}", findings.iter().map(|finding| format!("{finding}\n")).collect::<String>());
+        assert!(
+            findings.is_empty(),
+            "{}",
+            findings
+                .iter()
+                .map(|finding| format!("{finding}\n"))
+                .collect::<String>()
+        );
     }
 }

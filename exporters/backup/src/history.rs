@@ -1,8 +1,8 @@
 //! The history of a job: a folder with one small file for each of its last runs.
 //!
-//! The verb `run` and the pings write it, the source `runs` reads it. A file is only ever written by the one who reports that
-//! run, so runs at the same time need no lock between them. The end of a run is appended to its file, which works on a full
-//! disk too: the file has its block already.
+//! The verb `run` and the pings write it, the source `runs` reads it. A file is only ever written
+//! by the one who reports that run, so runs at the same time need no lock between them. The end of
+//! a run is appended to its file, which works on a full disk too: the file has its block already.
 
 use std::fs::{self, File, OpenOptions, Permissions, TryLockError};
 use std::io::{self, Read as _, Write as _};
@@ -62,7 +62,9 @@ impl History {
     /// The history of a target in the exporter's state folder.
     #[must_use]
     pub fn new(state: &Path, target: &str) -> History {
-        History { folder: state.join("runs").join(file_name(target)) }
+        History {
+            folder: state.join("runs").join(file_name(target)),
+        }
     }
 
     /// Where the records are.
@@ -80,8 +82,12 @@ impl History {
             Err(failure) if failure.kind == FailureKind::Absent => return Ok(Vec::new()),
             names => names?,
         };
-        let records = names.into_iter().filter(|name| !name.ends_with(DRAFT_ENDING) && !name.ends_with(UNFINISHED));
-        records.filter_map(|name| self.entry(name).transpose()).collect()
+        let records = names
+            .into_iter()
+            .filter(|name| !name.ends_with(DRAFT_ENDING) && !name.ends_with(UNFINISHED));
+        records
+            .filter_map(|name| self.entry(name).transpose())
+            .collect()
     }
 
     /// `None` for a file that is no record, or was removed since the folder was listed.
@@ -99,15 +105,27 @@ impl History {
             Err(error) if error.kind() == io::ErrorKind::InvalidData => return Ok(None),
             read => read.map_err(failed)?,
         };
-        Ok(Run::parse(&text).map(|run| Entry { name, run, is_alive }))
+        Ok(Run::parse(&text).map(|run| Entry {
+            name,
+            run,
+            is_alive,
+        }))
     }
 
-    /// Records that a job has started, whose end this process will see. `program` is the one whose exit code it ends with.
+    /// Records that a job has started, whose end this process will see. `program` is the one whose
+    /// exit code it ends with.
     ///
     /// # Errors
     /// As the system says.
     pub fn start(&self, event: Event, program: &str, now: Timestamp) -> io::Result<OpenRun> {
-        self.start_with(event, Origin { program: program.to_owned(), ..Origin::default() }, now)
+        self.start_with(
+            event,
+            Origin {
+                program: program.to_owned(),
+                ..Origin::default()
+            },
+            now,
+        )
     }
 
     /// The same for a program that may stand behind wrappers.
@@ -116,11 +134,23 @@ impl History {
     /// As the system says.
     pub fn start_with(&self, event: Event, origin: Origin, now: Timestamp) -> io::Result<OpenRun> {
         let (started, program) = (Some(utc(now)), origin.program.clone());
-        let run = Run { event, started, program, reporter: Reporter::Wrapper, end: None };
-        Ok(OpenRun { file: self.create(&run, now)?, history: self.clone(), origin, began: now })
+        let run = Run {
+            event,
+            started,
+            program,
+            reporter: Reporter::Wrapper,
+            end: None,
+        };
+        Ok(OpenRun {
+            file: self.create(&run, now)?,
+            history: self.clone(),
+            origin,
+            began: now,
+        })
     }
 
-    /// Records what a job has reported by a ping. `run_id` is the id that it chose for this run, or empty.
+    /// Records what a job has reported by a ping. `run_id` is the id that it chose for this run, or
+    /// empty.
     ///
     /// # Errors
     /// As the system says; `other` if the history cannot be read.
@@ -128,7 +158,10 @@ impl History {
         let (outcome, exit_code) = match signal {
             Signal::Log => return Ok(()),
             Signal::Start => {
-                let run = Run { started: Some(utc(now)), ..pinged(run_id) };
+                let run = Run {
+                    started: Some(utc(now)),
+                    ..pinged(run_id)
+                };
                 return self.create(&run, now).map(drop);
             }
             Signal::Success => (Outcome::Ok, None),
@@ -138,12 +171,24 @@ impl History {
         let reporter = Reporter::Pings(run_id.clone());
         let entries = self.read().map_err(io::Error::other)?;
         let is_open = |entry: &&Entry| entry.run.reporter == reporter && entry.run.end.is_none();
-        let open = entries.iter().rfind(is_open).and_then(|entry| Some((entry, age(entry.run.started?, now)?)));
+        let open = entries
+            .iter()
+            .rfind(is_open)
+            .and_then(|entry| Some((entry, age(entry.run.started?, now)?)));
         let (mut file, took) = match open {
             Some((entry, took)) => (self.reopen(&entry.name)?, Some(took)),
             None => (self.create(&pinged(run_id), now)?, None),
         };
-        file.write_all(End { at: utc(now), took, exit_code, outcome }.last_lines().as_bytes())?;
+        file.write_all(
+            End {
+                at: utc(now),
+                took,
+                exit_code,
+                outcome,
+            }
+            .last_lines()
+            .as_bytes(),
+        )?;
         self.prune_or_warn();
         Ok(())
     }
@@ -151,7 +196,10 @@ impl History {
     /// The record of a run, to append its end.
     fn reopen(&self, name: &str) -> io::Result<File> {
         // A link could lead to any file of ours, if another user may write into the folder.
-        OpenOptions::new().append(true).custom_flags(nix::libc::O_NOFOLLOW).open(self.folder.join(name))
+        OpenOptions::new()
+            .append(true)
+            .custom_flags(nix::libc::O_NOFOLLOW)
+            .open(self.folder.join(name))
     }
 
     /// A new record, locked.
@@ -171,7 +219,12 @@ impl History {
     fn prune(&self) -> Result<(), Failure> {
         let entries = self.read()?;
         let is_good = |entry: &&Entry| entry.run.end.is_some_and(|end| end.is_good());
-        let last_good = |event: Event| entries.iter().filter(is_good).rfind(|entry| entry.run.event == event);
+        let last_good = |event: Event| {
+            entries
+                .iter()
+                .filter(is_good)
+                .rfind(|entry| entry.run.event == event)
+        };
         let last_good = [last_good(Event::Backup), last_good(Event::Verify)];
         let old = entries.iter().take(entries.len().saturating_sub(KEPT));
         for entry in old.filter(|entry| !entry.is_alive && !last_good.contains(&Some(entry))) {
@@ -183,14 +236,20 @@ impl History {
 }
 
 impl OpenRun {
-    /// Records that the job has ended with an exit code, and removes the oldest records of its history.
+    /// Records that the job has ended with an exit code, and removes the oldest records of its
+    /// history.
     ///
     /// # Errors
     /// As the system says. Then nobody knows how the job ended, and it counts as failed.
     pub fn end(self, exit_code: i32, now: Timestamp) -> io::Result<()> {
         let took = now.since(self.began);
         let outcome = self.origin.outcome(exit_code, took);
-        let end = End { at: utc(now), took: Some(took), exit_code: Some(exit_code), outcome };
+        let end = End {
+            at: utc(now),
+            took: Some(took),
+            exit_code: Some(exit_code),
+            outcome,
+        };
         // Not synced: a backup that ended a moment before a power cut may not be whole either.
         (&self.file).write_all(end.last_lines().as_bytes())?;
         self.history.prune_or_warn();
@@ -201,18 +260,24 @@ impl OpenRun {
 /// A run that is reported by pings.
 fn pinged(run_id: String) -> Run {
     let (event, reporter) = (Event::Backup, Reporter::Pings(run_id));
-    Run { event, started: None, program: String::new(), reporter, end: None }
+    Run {
+        event,
+        started: None,
+        program: String::new(),
+        reporter,
+        end: None,
+    }
 }
 
-/// How long ago a run started whose end has just been reported. `None` after three days: then it was another run that started,
-/// and its end was never reported. Healthchecks has the same limit.
+/// How long ago a run started whose end has just been reported. `None` after three days: then it
+/// was another run that started, and its end was never reported. Healthchecks has the same limit.
 fn age(started: jiff::Timestamp, now: Timestamp) -> Option<Duration> {
     let age = Duration::try_from(utc(now).duration_since(started)).ok()?;
     (age < LONGEST_PINGED).then_some(age)
 }
 
-/// Creates a folder, and those above it. When root is the first to need them, they get the owner of the state folder: the
-/// exporter has a user of its own and writes there too.
+/// Creates a folder, and those above it. When root is the first to need them, they get the owner of
+/// the state folder: the exporter has a user of its own and writes there too.
 fn create_folder(folder: &Path) -> io::Result<()> {
     if folder.is_dir() {
         return Ok(());
@@ -229,13 +294,17 @@ fn create_folder(folder: &Path) -> io::Result<()> {
     fs::set_permissions(folder, Permissions::from_mode(0o755))
 }
 
-/// The name of a target as part of a path or an address: letters, digits, `-` and `_` stay, every other byte becomes `%` and
-/// two digits.
+/// The name of a target as part of a path or an address: letters, digits, `-` and `_` stay, every
+/// other byte becomes `%` and two digits.
 #[must_use]
 pub fn file_name(target: &str) -> String {
     const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
     // No target may have the folder of all.
-    if target.is_empty() { "%".to_owned() } else { utf8_percent_encode(target, ENCODED).to_string() }
+    if target.is_empty() {
+        "%".to_owned()
+    } else {
+        utf8_percent_encode(target, ENCODED).to_string()
+    }
 }
 
 #[cfg(test)]

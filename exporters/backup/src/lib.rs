@@ -1,17 +1,20 @@
 //! The backup role: when each backup of the house was last good, and when the next one is due.
 //!
 //! - [`families`]: the table of everything it can say. Start here.
-//! - [`model`]: pure; what a backup is, its schedule and its deadline, whatever the tool that made it.
+//! - [`model`]: pure; what a backup is, its schedule and its deadline, whatever the tool that made
+//!   it.
 //! - [`source`]: one module for each kind of source: what it reads, and where.
 //! - [`parse`]: pure, from bytes to backups.
-//! - [`history`]: what jobs report of their runs, through the verb `run` or by [`pings`]. Only this part writes, and only into
-//!   our own state folder.
+//! - [`history`]: what jobs report of their runs, through the verb `run` or by [`pings`]. Only this
+//!   part writes, and only into our own state folder.
 //! - `observe`: pure, from the model to samples. `explain`: to words.
 //! - [`coverage`]: which claims and datasets have a copy on other disks.
 //! - [`discover`]: looks for backups on a machine that are not watched yet.
-//! - [`role`]: the wiring: one poll for each target. [`exporter`]: what the binary needs to know of the role.
+//! - [`role`]: the wiring: one poll for each target. [`exporter`]: what the binary needs to know of
+//!   the role.
 //!
-//! It reads and changes nothing: no repository is locked, and no request that writes can be built from this crate.
+//! It reads and changes nothing: no repository is locked, and no request that writes can be built
+//! from this crate.
 
 pub mod config;
 pub mod coverage;

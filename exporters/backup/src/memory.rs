@@ -1,4 +1,5 @@
-//! What is remembered of the targets over a restart: one file for each, so that a change costs the same however many there are.
+//! What is remembered of the targets over a restart: one file for each, so that a change costs the
+//! same however many there are.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -36,18 +37,25 @@ pub(crate) struct Memory {
 impl Memory {
     /// The memory of these targets.
     pub(crate) fn new<'a>(state: &Path, targets: impl Iterator<Item = &'a String>) -> Memory {
-        Memory { folder: state.join("backup"), configured: targets.map(|target| name(target)).collect() }
+        Memory {
+            folder: state.join("backup"),
+            configured: targets.map(|target| name(target)).collect(),
+        }
     }
 
-    /// Moves the one file of earlier releases into the files of the targets, and returns what it held. It is the newer one if both
-    /// exist, as after a downgrade.
+    /// Moves the one file of earlier releases into the files of the targets, and returns what it
+    /// held. It is the newer one if both exist, as after a downgrade.
     ///
     /// # Errors
     /// `unsupported`: a newer version of the exporter wrote it.
     pub(crate) fn convert(&self, state: &Path) -> Result<BTreeMap<String, Records>, Failure> {
         let file = StateFile::new(state, "backup.yaml", VERSION);
         let all: BTreeMap<String, Records> = file.load_or_default("backups")?;
-        if !all.is_empty() && all.iter().all(|(target, records)| self.store(target, records)) {
+        if !all.is_empty()
+            && all
+                .iter()
+                .all(|(target, records)| self.store(target, records))
+        {
             warn(file.remove());
         }
         Ok(all)
@@ -68,9 +76,16 @@ impl Memory {
 
     /// Removes the files of targets that are not in the configuration any more.
     pub(crate) fn clean(&self) {
-        for folder in [&self.folder, &self.folder.with_file_name(READ_BACK), &self.folder.with_file_name(EXPIRY)] {
+        for folder in [
+            &self.folder,
+            &self.folder.with_file_name(READ_BACK),
+            &self.folder.with_file_name(EXPIRY),
+        ] {
             let files = bounded::list(folder, MOST_FILES).unwrap_or_default();
-            for file in files.iter().filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file)) {
+            for file in files
+                .iter()
+                .filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file))
+            {
                 warn(StateFile::new(folder, file, VERSION).remove());
             }
         }
@@ -94,7 +109,10 @@ pub(crate) fn expiry_file(state: &Path, target: &str) -> StateFile {
 fn name(target: &str) -> String {
     let mut name = file_name(target);
     if name.len() > LONGEST_NAME {
-        name = Sha256::digest(target).iter().map(|byte| format!("{byte:02x}")).collect();
+        name = Sha256::digest(target)
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect();
     }
     name + ".yaml"
 }
@@ -102,7 +120,10 @@ fn name(target: &str) -> String {
 /// Logs a failure, and returns whether there was none.
 fn warn(outcome: Result<(), Failure>) -> bool {
     if let Err(failure) = &outcome {
-        tracing::warn!(error = chain(failure), "cannot store when backups were made, it is read again after a restart");
+        tracing::warn!(
+            error = chain(failure),
+            "cannot store when backups were made, it is read again after a restart"
+        );
     }
     outcome.is_ok()
 }

@@ -31,10 +31,23 @@ pub(crate) type LeftOut = BTreeMap<(String, &'static str), usize>;
 type Row<'a> = (&'a Shown<'a>, &'a str, &'a Record);
 
 /// The samples of all targets and assets, and what did not fit.
-pub(crate) fn samples(targets: &[Shown<'_>], assets: &Assets, needed: Needed) -> (Snapshot, LeftOut) {
+pub(crate) fn samples(
+    targets: &[Shown<'_>],
+    assets: &Assets,
+    needed: Needed,
+) -> (Snapshot, LeftOut) {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for target in targets {
-        out.push(&family::TARGET_INFO, [target.name, target.kind, target.method.word(), target.location], 1_u64);
+        out.push(
+            &family::TARGET_INFO,
+            [
+                target.name,
+                target.kind,
+                target.method.word(),
+                target.location,
+            ],
+            1_u64,
+        );
     }
     let (rows, mut left_out) = (in_turns(targets), LeftOut::new());
     for class in Class::ALL {
@@ -53,7 +66,9 @@ pub(crate) fn samples(targets: &[Shown<'_>], assets: &Assets, needed: Needed) ->
         }
         for row in &rows {
             if !class.push(*row, &mut out) {
-                *left_out.entry((row.0.name.to_owned(), class.word())).or_default() += 1;
+                *left_out
+                    .entry((row.0.name.to_owned(), class.word()))
+                    .or_default() += 1;
             }
         }
     }
@@ -70,30 +85,41 @@ pub(crate) fn left_out(targets: usize, items: &LeftOut) -> Snapshot {
     out.finish()
 }
 
-/// All items in the order in which they get room: first the one of each target that is due next, then the second of each.
+/// All items in the order in which they get room: first the one of each target that is due next,
+/// then the second of each.
 fn in_turns<'a>(targets: &'a [Shown<'a>]) -> Vec<Row<'a>> {
     let mut rows = Vec::new();
     for target in targets {
         let mut records: Vec<_> = target.state.records.iter().collect();
         records.sort_by_key(|(_, record)| (record.ended.is_some(), record.deadline));
-        rows.extend(records.into_iter().map(|(item, record)| (target, item.as_str(), record)).enumerate());
+        rows.extend(
+            records
+                .into_iter()
+                .map(|(item, record)| (target, item.as_str(), record))
+                .enumerate(),
+        );
     }
     rows.sort_by_key(|(turn, _)| *turn);
     rows.into_iter().map(|(_, row)| row).collect()
 }
 
 impl Class {
-    /// Adds the samples of an item that are in this class, and returns whether all of them fit. Rules compare the series of a
-    /// class with each other, so there has to be room for as many as an item can have, not counting its parts.
+    /// Adds the samples of an item that are in this class, and returns whether all of them fit.
+    /// Rules compare the series of a class with each other, so there has to be room for as many as
+    /// an item can have, not counting its parts.
     fn push(self, (target, item, record): Row<'_>, out: &mut SnapshotBuilder) -> bool {
         let (at, state) = ([target.name, item], target.state.items.get(item));
         let current = state.filter(|_| target.is_current);
         match (self, record.ended) {
             (Class::Deadlines, None) => out.together(2, |out| deadline(at, record, out)),
             (Class::Alerts, None) => out.together(10 + Outcome::ALL.len(), |out| {
-                state.iter().for_each(|state| newest(at, &state.status, out));
+                state
+                    .iter()
+                    .for_each(|state| newest(at, &state.status, out));
                 out.push_some(&family::PAUSED, at, current.map(|state| state.paused));
-                current.iter().for_each(|state| verification(at, state, out));
+                current
+                    .iter()
+                    .for_each(|state| verification(at, state, out));
                 remembered(at, record, out);
                 for part in target.state.volumes.failed.get(item).into_iter().flatten() {
                     out.push(&family::PART_FAILED, [target.name, item, part], 1_u64);
@@ -101,8 +127,14 @@ impl Class {
             }),
             (Class::Details, None) => out.together(16, |out| {
                 out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);
-                out.push_some(&family::READ_BACK, at, state.map(|_| target.state.last_read_back(item).unwrap_or(0)));
-                state.iter().for_each(|state| details(at, &state.status, out));
+                out.push_some(
+                    &family::READ_BACK,
+                    at,
+                    state.map(|_| target.state.last_read_back(item).unwrap_or(0)),
+                );
+                state
+                    .iter()
+                    .for_each(|state| details(at, &state.status, out));
                 current.iter().for_each(|state| present(at, state, out));
             }),
             (Class::Alerts, Some(why)) => out.together(1, |out| ended(at, record, why, out)),
@@ -114,7 +146,11 @@ impl Class {
 fn copies(assets: &Assets, needed: Needed, out: &mut SnapshotBuilder) {
     for (name, copies) in assets {
         for place in Place::ALL {
-            out.push(&family::ASSET_FRESH, [name, place.word()], asset::fresh(copies, *place));
+            out.push(
+                &family::ASSET_FRESH,
+                [name, place.word()],
+                asset::fresh(copies, *place),
+            );
         }
         out.push(&family::ASSET_NEEDED, [name], needed.copies);
         out.push(&family::ASSET_NEEDED_OFFSITE, [name], needed.offsite);
@@ -123,7 +159,11 @@ fn copies(assets: &Assets, needed: Needed, out: &mut SnapshotBuilder) {
 
 fn stores(target: &Shown<'_>, out: &mut SnapshotBuilder) {
     for (store, usable) in target.state.stores.iter().filter(|_| target.is_current) {
-        out.push(&family::STORE_AVAILABLE, [target.name, store], usable.is_ok());
+        out.push(
+            &family::STORE_AVAILABLE,
+            [target.name, store],
+            usable.is_ok(),
+        );
     }
 }
 
@@ -131,7 +171,11 @@ fn damage(target: &Shown<'_>, out: &mut SnapshotBuilder) {
     if target.is_current {
         out.push_some(&family::UNREADABLE, [target.name], target.state.unreadable);
         if let Some(read_back) = &target.state.read_back {
-            out.push(&family::READ_BACK_STATE, [target.name, read_back.progress.word()], 1_u64);
+            out.push(
+                &family::READ_BACK_STATE,
+                [target.name, read_back.progress.word()],
+                1_u64,
+            );
             out.push_some(&family::DAMAGED, [target.name], read_back.is_damaged());
         }
     }
@@ -144,19 +188,35 @@ fn whole(target: &Shown<'_>, out: &mut SnapshotBuilder) {
             [target.name],
             target.state.read_back.as_ref().map(|read| read.bytes_today),
         );
-        out.push_some(&family::STALE_LOCKS, [target.name], target.state.stale_locks);
+        out.push_some(
+            &family::STALE_LOCKS,
+            [target.name],
+            target.state.stale_locks,
+        );
         out.push_some(&family::FREE, [target.name], target.state.free_bytes);
-        out.push(&family::INCOMPLETE, [target.name], target.state.incomplete.is_some());
+        out.push(
+            &family::INCOMPLETE,
+            [target.name],
+            target.state.incomplete.is_some(),
+        );
     }
 }
 
 fn deadline(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
     out.push(&family::LAST_SUCCESS, at, record.last_success.unwrap_or(0));
-    out.push_some(&family::DEADLINE, at, record.is_expected().then_some(record.deadline));
+    out.push_some(
+        &family::DEADLINE,
+        at,
+        record.is_expected().then_some(record.deadline),
+    );
 }
 
 fn remembered(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
-    out.push_some(&family::INTERVAL, at, record.is_expected().then_some(record.interval));
+    out.push_some(
+        &family::INTERVAL,
+        at,
+        record.is_expected().then_some(record.interval),
+    );
     out.push(&family::FIRST_SEEN, at, record.first_seen);
     out.push(&family::LOST, at, record.lost);
     for (part, _, state) in record.parts.states().filter(|_| record.is_expected()) {
@@ -177,7 +237,11 @@ fn newest(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
     out.push_some(&family::USUAL_SIZE, at, status.usual.size);
     out.push_some(&family::USUAL_FILES, at, status.usual.files);
     let Some(last) = &status.last else { return };
-    out.push_states(&family::LAST_RESULT, [at[0], at[1], ""], last.outcome.word());
+    out.push_states(
+        &family::LAST_RESULT,
+        [at[0], at[1], ""],
+        last.outcome.word(),
+    );
     out.push_some(&family::LAST_SIZE, at, last.size);
     out.push_some(&family::LAST_FILES, at, last.files);
 }
@@ -193,7 +257,8 @@ fn details(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
     out.push_some(
         &family::LAST_DURATION,
         at,
-        last.started.map(|started| last.finished.duration_since(started).as_secs_f64()),
+        last.started
+            .map(|started| last.finished.duration_since(started).as_secs_f64()),
     );
 }
 

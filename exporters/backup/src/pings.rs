@@ -1,7 +1,8 @@
-//! Pings: what jobs report over HTTP, in the way of healthchecks.io. They write the same records as `gjallarhorn-exporter run`.
+//! Pings: what jobs report over HTTP, in the way of healthchecks.io. They write the same records as
+//! `gjallarhorn-exporter run`.
 //!
-//! A request with a wrong key gets the answer of a path that does not exist, so that nobody learns whether there are pings
-//! here.
+//! A request with a wrong key gets the answer of a path that does not exist, so that nobody learns
+//! whether there are pings here.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -81,17 +82,34 @@ impl Pings {
         targets: impl Iterator<Item = (String, Nudge)>,
     ) -> Result<Arc<Pings>, Failure> {
         let target = |(name, nudge): (String, Nudge)| {
-            let target = Target { history: History::new(state, &name), nudge, recent: Mutex::default() };
+            let target = Target {
+                history: History::new(state, &name),
+                nudge,
+                recent: Mutex::default(),
+            };
             (file_name(&name), target)
         };
         let waiting = Arc::<Mutex<Vec<Received>>>::default();
         let written = Arc::clone(&waiting);
-        let writer =
-            Worker::start(SOURCE, move |_now| write(std::mem::take(&mut *lock(&written)))).map_err(|error| {
-                Failure::new(FailureKind::Refused, "start", "the thread that records pings").because(error)
-            })?;
+        let writer = Worker::start(SOURCE, move |_now| {
+            write(std::mem::take(&mut *lock(&written)))
+        })
+        .map_err(|error| {
+            Failure::new(
+                FailureKind::Refused,
+                "start",
+                "the thread that records pings",
+            )
+            .because(error)
+        })?;
         let (key_file, key) = (config.key_file.clone(), Mutex::default());
-        Ok(Arc::new(Pings { key_file, key, targets: targets.map(target).collect(), waiting, writer }))
+        Ok(Arc::new(Pings {
+            key_file,
+            key,
+            targets: targets.map(target).collect(),
+            waiting,
+            writer,
+        }))
     }
 
     /// Reads the key, again and again: it may be replaced.
@@ -110,19 +128,31 @@ impl Pings {
 
     fn read_key(&self) -> Result<Secret, Failure> {
         let key = self.key_file.read(&environment)?;
-        let is_plain = key.reveal().bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+        let is_plain = key
+            .reveal()
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
         if is_plain && key.reveal().len() >= SHORTEST_KEY {
             return Ok(key);
         }
-        let expected = "expected at least 16 letters and digits; `openssl rand -hex 16` makes a good one";
-        Err(Failure::new(FailureKind::Malformed, "read the key of pings in", self.key_file.to_string())
-            .because(expected))
+        let expected =
+            "expected at least 16 letters and digits; `openssl rand -hex 16` makes a good one";
+        Err(Failure::new(
+            FailureKind::Malformed,
+            "read the key of pings in",
+            self.key_file.to_string(),
+        )
+        .because(expected))
     }
 
     /// The answer to a request; `None` if it is no ping, or has the wrong key.
     pub(crate) fn answer(self: &Arc<Self>, head: &Head, now: Timestamp) -> Option<Reply> {
         let ping = Ping::parse(head.path(), head.uri.query())?;
-        let is_right = lock(&self.key).as_ref()?.reveal().as_bytes().ct_eq(ping.key.as_bytes());
+        let is_right = lock(&self.key)
+            .as_ref()?
+            .reveal()
+            .as_bytes()
+            .ct_eq(ping.key.as_bytes());
         if !bool::from(is_right) {
             return None;
         }
@@ -145,7 +175,10 @@ impl Pings {
             let known: Vec<&str> = self.targets.keys().map(String::as_str).collect();
             return Err(Answer::text(
                 404,
-                format!("no such target with `runs: {{}}`; there are: {}\n", known.join(", ")),
+                format!(
+                    "no such target with `runs: {{}}`; there are: {}\n",
+                    known.join(", ")
+                ),
             ));
         };
         let signal = ping.signal.ok_or_else(|| {
@@ -154,7 +187,10 @@ impl Pings {
                 "expected nothing after the target, or one of start, fail, log and an exit code (0 to 255)\n",
             )
         })?;
-        let run_id = ping.run_id.ok_or_else(|| Answer::text(400, "rid must be a UUID\n"))?.to_owned();
+        let run_id = ping
+            .run_id
+            .ok_or_else(|| Answer::text(400, "rid must be a UUID\n"))?
+            .to_owned();
         if !target.is_within_limit(now) {
             let refusal = Answer::text(429, format!("more than {MOST} pings in a minute\n"));
             return Err(refusal.with(header::RETRY_AFTER, HeaderValue::from_static("60")));
@@ -164,7 +200,13 @@ impl Pings {
             return Err(Answer::text(503, "too many pings wait for the disk\n"));
         }
         let (history, nudge) = (target.history.clone(), target.nudge.clone());
-        waiting.push(Received { history, nudge, signal, run_id, at: now });
+        waiting.push(Received {
+            history,
+            nudge,
+            signal,
+            run_id,
+            at: now,
+        });
         Ok(())
     }
 
@@ -173,7 +215,10 @@ impl Pings {
         match self.writer.fresh().await.map(|round| round.value.clone()) {
             Ok(Ok(())) => Answer::text(200, "OK"),
             Ok(Err(error)) => Answer::text(500, format!("the ping cannot be recorded: {error}\n")),
-            Err(_) => Answer::text(500, "the thread that records pings is gone, restart the exporter\n"),
+            Err(_) => Answer::text(
+                500,
+                "the thread that records pings is gone, restart the exporter\n",
+            ),
         }
     }
 }

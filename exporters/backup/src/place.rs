@@ -1,6 +1,8 @@
-//! What a target stops answering together with: its server, or the disk or NAS that it is mounted from.
+//! What a target stops answering together with: its server, or the disk or NAS that it is mounted
+//! from.
 //!
-//! Targets take turns by this place. It is found without touching a mounted file system, which may hang.
+//! Targets take turns by this place. It is found without touching a mounted file system, which may
+//! hang.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -21,15 +23,25 @@ pub(crate) struct Places {
 }
 
 impl Places {
-    /// Reads the mounts of this process. Without them, the first folders of a path stand for its mount.
+    /// Reads the mounts of this process. Without them, the first folders of a path stand for its
+    /// mount.
     pub(crate) fn read(root: &Path) -> Places {
-        let table = bounded::read(Path::new("/proc/self/mountinfo"), MOUNTS_LIMIT).unwrap_or_default();
+        let table =
+            bounded::read(Path::new("/proc/self/mountinfo"), MOUNTS_LIMIT).unwrap_or_default();
         Places::new(root, &table)
     }
 
     fn new(root: &Path, mountinfo: &[u8]) -> Places {
-        let is_below = |mount: &Mount| Path::new(&mount.point).starts_with(root) && Path::new(&mount.point) != root;
-        Places { root: root.to_owned(), mounts: mounts::parse(mountinfo).into_iter().filter(is_below).collect() }
+        let is_below = |mount: &Mount| {
+            Path::new(&mount.point).starts_with(root) && Path::new(&mount.point) != root
+        };
+        Places {
+            root: root.to_owned(),
+            mounts: mounts::parse(mountinfo)
+                .into_iter()
+                .filter(is_below)
+                .collect(),
+        }
     }
 
     /// The place of a target, in words.
@@ -44,7 +56,14 @@ impl Places {
     fn of_location(&self, kind: &str, location: &str) -> String {
         match (location.strip_prefix('/'), location.split_once("://")) {
             (Some(path), _) => self.of_path(self.root.join(path)),
-            (None, Some((_, url))) => url.split('/').next().unwrap_or(url).rsplit('@').next().unwrap_or(url).to_owned(),
+            (None, Some((_, url))) => url
+                .split('/')
+                .next()
+                .unwrap_or(url)
+                .rsplit('@')
+                .next()
+                .unwrap_or(url)
+                .to_owned(),
             // One child process or folder answers for all of them.
             (None, None) => format!("the kind `{kind}`"),
         }
@@ -52,26 +71,45 @@ impl Places {
 
     fn of_path(&self, mut path: PathBuf) -> String {
         for _ in 0..MOST_LINKS {
-            let Some(followed) = self.follow_link(&path) else { break };
+            let Some(followed) = self.follow_link(&path) else {
+                break;
+            };
             path = followed;
         }
-        let mounts = self.mounts.iter().filter(|mount| path.starts_with(&mount.point));
+        let mounts = self
+            .mounts
+            .iter()
+            .filter(|mount| path.starts_with(&mount.point));
         match mounts.max_by_key(|mount| mount.point.len()) {
             Some(mount) => device(mount),
             // Something may be mounted later, as at `/mnt/nas`.
             None => {
-                let folders = path.strip_prefix(&self.root).unwrap_or(&path).iter().take(2);
-                Path::new("/").join(folders.collect::<PathBuf>()).display().to_string()
+                let folders = path
+                    .strip_prefix(&self.root)
+                    .unwrap_or(&path)
+                    .iter()
+                    .take(2);
+                Path::new("/")
+                    .join(folders.collect::<PathBuf>())
+                    .display()
+                    .to_string()
             }
         }
     }
 
     /// The path with its first link replaced; `None` if there is none before a mount point.
     fn follow_link(&self, path: &Path) -> Option<PathBuf> {
-        let (mut folder, mut rest) = (self.root.clone(), path.strip_prefix(&self.root).ok()?.iter());
+        let (mut folder, mut rest) = (
+            self.root.clone(),
+            path.strip_prefix(&self.root).ok()?.iter(),
+        );
         loop {
             let next = folder.join(rest.next()?);
-            if self.mounts.iter().any(|mount| Path::new(&mount.point) == next) {
+            if self
+                .mounts
+                .iter()
+                .any(|mount| Path::new(&mount.point) == next)
+            {
                 return None;
             }
             if let Ok(link) = next.read_link() {
@@ -86,8 +124,16 @@ impl Places {
     }
 }
 
-/// The server of `nas:/export`, `user@nas:/folder` and `//nas/share`, the pool of a dataset, otherwise the device.
-fn device(Mount { kind, source, point, .. }: &Mount) -> String {
+/// The server of `nas:/export`, `user@nas:/folder` and `//nas/share`, the pool of a dataset,
+/// otherwise the device.
+fn device(
+    Mount {
+        kind,
+        source,
+        point,
+        ..
+    }: &Mount,
+) -> String {
     let server = match source.strip_prefix("//") {
         Some(share) => share.split('/').next(),
         None => source.rsplit_once(':').map(|(server, _)| server),
@@ -119,7 +165,9 @@ mod tests {
             ("/media/usb\\040disk", "ext4 /dev/sdb1"),
         ];
         let root = folder.path().display();
-        let table = mounts.map(|(point, from)| format!("1 1 0:1 / {root}{point} rw shared:1 - {from} rw\n")).concat();
+        let table = mounts
+            .map(|(point, from)| format!("1 1 0:1 / {root}{point} rw shared:1 - {from} rw\n"))
+            .concat();
         std::fs::create_dir(folder.path().join("srv")).unwrap();
         for (link, to) in [("srv/link", "../mnt/a"), ("srv/loop", "loop")] {
             std::os::unix::fs::symlink(to, folder.path().join(link)).unwrap();

@@ -1,7 +1,8 @@
 //! The role: what is read, and when.
 //!
-//! Each target is read by a poll of its own, so that a NAS that does not answer delays only its own backups. What was read is
-//! kept in memory, and the page is made of it at each scrape: when a backup was made stays true while its source is away.
+//! Each target is read by a poll of its own, so that a NAS that does not answer delays only its own
+//! backups. What was read is kept in memory, and the page is made of it at each scrape: when a
+//! backup was made stays true while its source is away.
 
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -82,39 +83,67 @@ impl Backup {
     /// The role for the targets of a configuration.
     ///
     /// # Errors
-    /// `malformed`: a schedule or a time zone is wrong. `unsupported`: a newer version of the exporter wrote the state file.
-    pub(crate) fn new(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Backup, Failure> {
-        let (memory, places) = (Memory::new(state, config.targets.keys()), Places::read(root));
+    /// `malformed`: a schedule or a time zone is wrong. `unsupported`: a newer version of the
+    /// exporter wrote the state file.
+    pub(crate) fn new(
+        config: &Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Backup, Failure> {
+        let (memory, places) = (
+            Memory::new(state, config.targets.keys()),
+            Places::read(root),
+        );
         let mut converted = memory.convert(state)?;
         let now = utc(Timestamp::now());
-        let watched = config.targets.iter().take(MOST_TARGETS).map(|(name, target)| {
-            let plan = plan(config, target).map_err(|error| {
-                Failure::new(FailureKind::Malformed, "read the schedule of", format!("target {name}")).because(error)
-            })?;
-            let records = converted.remove(name).map_or_else(|| memory.load(name), Ok)?;
-            let remembered = TargetState::remembered(records.clone(), &plan, now);
-            let paths = Paths { root: root.to_owned(), state: state.to_owned(), target: name.clone() };
-            Ok(Watched {
-                name: name.clone(),
-                kind: target.source.kind(),
-                method: target.source.method(),
-                location: target.source.location(),
-                place: places.of(&target.source),
-                is_stored: AtomicBool::new(remembered.records == records),
-                state: Mutex::new((Arc::new(remembered), None)),
-                note: target.source.note(),
-                asset: target.asset.clone(),
-                source: Mutex::new(Some(target.source.open(&paths, plan.schedule.is_some()))),
-                plan,
-                interval: target.source.interval(config.interval.get()),
-                nudge: Nudge::default(),
-                history: History::new(state, name),
-            })
-        });
+        let watched = config
+            .targets
+            .iter()
+            .take(MOST_TARGETS)
+            .map(|(name, target)| {
+                let plan = plan(config, target).map_err(|error| {
+                    Failure::new(
+                        FailureKind::Malformed,
+                        "read the schedule of",
+                        format!("target {name}"),
+                    )
+                    .because(error)
+                })?;
+                let records = converted
+                    .remove(name)
+                    .map_or_else(|| memory.load(name), Ok)?;
+                let remembered = TargetState::remembered(records.clone(), &plan, now);
+                let paths = Paths {
+                    root: root.to_owned(),
+                    state: state.to_owned(),
+                    target: name.clone(),
+                };
+                Ok(Watched {
+                    name: name.clone(),
+                    kind: target.source.kind(),
+                    method: target.source.method(),
+                    location: target.source.location(),
+                    place: places.of(&target.source),
+                    is_stored: AtomicBool::new(remembered.records == records),
+                    state: Mutex::new((Arc::new(remembered), None)),
+                    note: target.source.note(),
+                    asset: target.asset.clone(),
+                    source: Mutex::new(Some(target.source.open(&paths, plan.schedule.is_some()))),
+                    plan,
+                    interval: target.source.interval(config.interval.get()),
+                    nudge: Nudge::default(),
+                    history: History::new(state, name),
+                })
+            });
         let targets: Vec<Watched> = watched.collect::<Result<_, Failure>>()?;
         let pings = config.pings.as_ref().map(|pings| {
             let runs = targets.iter().filter(|target| target.kind == "runs");
-            Pings::new(pings, state, runs.map(|target| (target.name.clone(), target.nudge.clone())))
+            Pings::new(
+                pings,
+                state,
+                runs.map(|target| (target.name.clone(), target.nudge.clone())),
+            )
         });
         let results = Results::new(NAME, health);
         Ok(Backup {
@@ -122,7 +151,10 @@ impl Backup {
             results,
             pings: pings.transpose()?,
             targets,
-            needed: Needed { copies: config.copies, offsite: config.offsite_copies },
+            needed: Needed {
+                copies: config.copies,
+                offsite: config.offsite_copies,
+            },
             unwatched: config.targets.keys().skip(MOST_TARGETS).cloned().collect(),
             left_out: Mutex::default(),
             memory,
@@ -131,8 +163,18 @@ impl Backup {
     }
 
     /// Reads a target, and remembers what must survive a restart.
-    pub(crate) fn read(&self, target: &Watched, source: &mut dyn Source, now: Timestamp) -> Result<(), Failure> {
-        source.look_for(&|| self.coverage.as_ref().map(|coverage| coverage.wanted()).unwrap_or_default());
+    pub(crate) fn read(
+        &self,
+        target: &Watched,
+        source: &mut dyn Source,
+        now: Timestamp,
+    ) -> Result<(), Failure> {
+        source.look_for(&|| {
+            self.coverage
+                .as_ref()
+                .map(|coverage| coverage.wanted())
+                .unwrap_or_default()
+        });
         let mut reading = source.read(utc(now))?;
         if target.kind != "runs" {
             runs::add_verification(&mut reading, &target.history);
@@ -140,12 +182,23 @@ impl Backup {
         let volumes = source.volumes();
         let left_out = reading.left_out.clone();
         let found = self.coverage.as_ref().map(|coverage| {
-            (coverage, coverage.find(&target.name, &mut reading).stored_in(coverage.store_of(&target.name, &volumes)))
+            (
+                coverage,
+                coverage
+                    .find(&target.name, &mut reading)
+                    .stored_in(coverage.store_of(&target.name, &volumes)),
+            )
         });
         let (before, _) = target.state();
         if reading.is_blank && before.has_backups() {
-            let failure = Failure::new(FailureKind::Absent, "find", format!("the backups in {}", target.location));
-            return Err(failure.because("there were backups, and now there is nothing at all; is the disk mounted?"));
+            let failure = Failure::new(
+                FailureKind::Absent,
+                "find",
+                format!("the backups in {}", target.location),
+            );
+            return Err(failure.because(
+                "there were backups, and now there is nothing at all; is the disk mounted?",
+            ));
         }
         let mut state = TargetState::clone(&before);
         state.read_volumes(volumes, &reading, &target.plan, utc(now));
@@ -157,7 +210,10 @@ impl Backup {
             coverage.learn(&target.name, found, &state, now);
         }
         if state.records != before.records || !target.is_stored.load(Ordering::Relaxed) {
-            target.is_stored.store(self.memory.store(&target.name, &state.records), Ordering::Relaxed);
+            target.is_stored.store(
+                self.memory.store(&target.name, &state.records),
+                Ordering::Relaxed,
+            );
         }
         self.cleaned.call_once(|| self.memory.clean());
         match left_out {
@@ -168,7 +224,11 @@ impl Backup {
 
     /// The samples of everything that is known, and those that say what is left out.
     pub(crate) fn page(&self, now: Timestamp) -> [Snapshot; 2] {
-        let states: Vec<_> = self.targets.iter().map(|target| (target, target.state())).collect();
+        let states: Vec<_> = self
+            .targets
+            .iter()
+            .map(|target| (target, target.state()))
+            .collect();
         let shown = states.iter().map(|(target, (state, read))| Shown {
             name: &target.name,
             kind: target.kind,
@@ -177,7 +237,8 @@ impl Backup {
             state,
             is_current: read.is_some_and(|read| self.results.is_current(target.kind, read, now)),
         });
-        let (samples, left_out) = observe::samples(&shown.collect::<Vec<_>>(), &self.assets(now), self.needed);
+        let (samples, left_out) =
+            observe::samples(&shown.collect::<Vec<_>>(), &self.assets(now), self.needed);
         let missing = observe::left_out(self.unwatched.len(), &left_out);
         *lock(&self.left_out) = left_out;
         [samples, missing]
@@ -187,9 +248,15 @@ impl Backup {
     pub(crate) fn assets(&self, now: Timestamp) -> Assets {
         let mut assets = Assets::new();
         for target in &self.targets {
-            let Some((asset, place)) = &target.asset else { continue };
+            let Some((asset, place)) = &target.asset else {
+                continue;
+            };
             let is_fresh = target.state().0.is_fresh(utc(now));
-            let copy = AssetCopy { target: target.name.clone(), place: *place, is_fresh };
+            let copy = AssetCopy {
+                target: target.name.clone(),
+                place: *place,
+                is_fresh,
+            };
             assets.entry(asset.clone()).or_default().push(copy);
         }
         assets
@@ -206,7 +273,15 @@ impl Watched {
 /// What is expected of a target.
 fn plan(config: &Config, target: &Target) -> Result<Plan, crate::model::schedule::ScheduleError> {
     let zone = config.zone()?;
-    let end_of = |day: Date| Some(day.tomorrow().ok()?.to_zoned_datetime(zone.clone()).ok()?.timestamp());
+    let end_of = |day: Date| {
+        Some(
+            day.tomorrow()
+                .ok()?
+                .to_zoned_datetime(zone.clone())
+                .ok()?
+                .timestamp(),
+        )
+    };
     Ok(Plan {
         schedule: target.schedule.parse(&zone)?,
         retired: target.retired.clone(),

@@ -1,6 +1,9 @@
 //! The stores and the source `s3` with real servers, which check signatures and are read-only.
 
-#![expect(clippy::unwrap_used, reason = "a test; its helpers stand outside of test functions")]
+#![expect(
+    clippy::unwrap_used,
+    reason = "a test; its helpers stand outside of test functions"
+)]
 
 use std::fs::{self, OpenOptions, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
@@ -23,8 +26,17 @@ const SECRET: &str = "planted/secret+8391=";
 /// The folder of a server, with a small repository in `backups/odin`.
 fn served() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
-    for (name, text) in [("config", "x"), ("snapshots/0a1b", "one"), ("snapshots/2c3d", "three"), ("keys/ff", "key")] {
-        write(&folder.path().join("backups/odin").join(name), text, 1_797_595_200);
+    for (name, text) in [
+        ("config", "x"),
+        ("snapshots/0a1b", "one"),
+        ("snapshots/2c3d", "three"),
+        ("keys/ff", "key"),
+    ] {
+        write(
+            &folder.path().join("backups/odin").join(name),
+            text,
+            1_797_595_200,
+        );
     }
     folder
 }
@@ -33,14 +45,22 @@ fn write(path: &Path, text: &str, seconds: u64) {
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(path, text).unwrap();
     let time = UNIX_EPOCH + Duration::from_secs(seconds);
-    OpenOptions::new().write(true).open(path).unwrap().set_modified(time).unwrap();
+    OpenOptions::new()
+        .write(true)
+        .open(path)
+        .unwrap()
+        .set_modified(time)
+        .unwrap();
 }
 
 /// Writes a credentials file and returns the access with it.
 fn access(folder: &TempDir, credentials: &str) -> Access {
     let file = folder.path().join("credentials");
     fs::write(&file, credentials).unwrap();
-    Access { credentials_file: Some(SecretFile::new(file.display().to_string())), ..Access::default() }
+    Access {
+        credentials_file: Some(SecretFile::new(file.display().to_string())),
+        ..Access::default()
+    }
 }
 
 fn keys(secret: &str) -> String {
@@ -49,12 +69,23 @@ fn keys(secret: &str) -> String {
 
 fn s3(folder: &TempDir, options: &[&str]) -> Rclone {
     let key = format!("odin,{SECRET}");
-    Rclone::serve("s3", folder.path(), &[&["--read-only", "--auth-key", &key], options].concat()).unwrap()
+    Rclone::serve(
+        "s3",
+        folder.path(),
+        &[&["--read-only", "--auth-key", &key], options].concat(),
+    )
+    .unwrap()
 }
 
 fn names(store: &mut dyn Store, folder: &str) -> Vec<(String, u64, Option<i64>)> {
     let entries = store.list(folder, 10).unwrap();
-    let row = |entry: store::Entry| (entry.name, entry.size, entry.modified.map(|time| time.as_second()));
+    let row = |entry: store::Entry| {
+        (
+            entry.name,
+            entry.size,
+            entry.modified.map(|time| time.as_second()),
+        )
+    };
     let mut rows: Vec<_> = entries.into_iter().map(row).collect();
     rows.sort();
     rows
@@ -64,17 +95,38 @@ fn names(store: &mut dyn Store, folder: &str) -> Vec<(String, u64, Option<i64>)>
 #[ignore = "needs rclone"]
 fn a_repository_on_a_rest_server_is_read() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
-    let server = Rclone::serve("restic", folder.path(), &["--user", "odin", "--pass", SECRET]).unwrap();
-    let address = format!("rest:{}/backups/odin", server.url.replace("://", "://odin@"));
-    let open = |credentials: &str| store::open(&address, "/".as_ref(), access(&own, credentials)).unwrap();
+    let server = Rclone::serve(
+        "restic",
+        folder.path(),
+        &["--user", "odin", "--pass", SECRET],
+    )
+    .unwrap();
+    let address = format!(
+        "rest:{}/backups/odin",
+        server.url.replace("://", "://odin@")
+    );
+    let open =
+        |credentials: &str| store::open(&address, "/".as_ref(), access(&own, credentials)).unwrap();
 
     let mut store = open(&format!("RESTIC_REST_PASSWORD={SECRET}"));
-    assert_eq!(names(&mut *store, "snapshots"), [("0a1b".into(), 3, None), ("2c3d".into(), 5, None)]);
+    assert_eq!(
+        names(&mut *store, "snapshots"),
+        [("0a1b".into(), 3, None), ("2c3d".into(), 5, None)]
+    );
     assert_eq!(names(&mut *store, "locks"), []);
     assert_eq!(store.get("snapshots/2c3d", 5).unwrap(), b"three");
-    assert_eq!(store.get("snapshots/gone", 5).unwrap_err().kind, FailureKind::Absent);
-    let failure = open("RESTIC_REST_PASSWORD=wrong").list("snapshots", 10).unwrap_err();
-    assert!(chain(&failure).contains("denied: the user or the password is wrong"), "{}", chain(&failure));
+    assert_eq!(
+        store.get("snapshots/gone", 5).unwrap_err().kind,
+        FailureKind::Absent
+    );
+    let failure = open("RESTIC_REST_PASSWORD=wrong")
+        .list("snapshots", 10)
+        .unwrap_err();
+    assert!(
+        chain(&failure).contains("denied: the user or the password is wrong"),
+        "{}",
+        chain(&failure)
+    );
 }
 
 #[test]
@@ -83,18 +135,37 @@ fn a_repository_in_a_bucket_is_read() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let server = s3(&folder, &[]);
     let open = |path: &str, secret: &str| {
-        store::open(&format!("s3:{}/{path}", server.url), "/".as_ref(), access(&own, &keys(secret))).unwrap()
+        store::open(
+            &format!("s3:{}/{path}", server.url),
+            "/".as_ref(),
+            access(&own, &keys(secret)),
+        )
+        .unwrap()
     };
 
     let mut store = open("backups/odin", SECRET);
     let time = Some(1_797_595_200);
-    assert_eq!(names(&mut *store, "snapshots"), [("0a1b".into(), 3, time), ("2c3d".into(), 5, time)]);
+    assert_eq!(
+        names(&mut *store, "snapshots"),
+        [("0a1b".into(), 3, time), ("2c3d".into(), 5, time)]
+    );
     assert_eq!(names(&mut *store, "locks"), []);
     assert_eq!(store.get("snapshots/2c3d", 5).unwrap(), b"three");
-    assert_eq!(store.get("snapshots/gone", 5).unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(
+        store.get("snapshots/gone", 5).unwrap_err().kind,
+        FailureKind::Absent
+    );
     for (path, secret, words) in [
-        ("backups/odin", "wrong", "denied: the line `AWS_SECRET_ACCESS_KEY=…` of the credentials file is wrong"),
-        ("nowhere/odin", SECRET, "absent: there is no bucket `nowhere`"),
+        (
+            "backups/odin",
+            "wrong",
+            "denied: the line `AWS_SECRET_ACCESS_KEY=…` of the credentials file is wrong",
+        ),
+        (
+            "nowhere/odin",
+            SECRET,
+            "absent: there is no bucket `nowhere`",
+        ),
     ] {
         let failure = open(path, secret).list("snapshots", 10).unwrap_err();
         assert!(chain(&failure).ends_with(words), "{}", chain(&failure));
@@ -107,7 +178,11 @@ fn with_tls(folder: &TempDir, own: &TempDir, is_ca: IsCa) -> (Rclone, String) {
     params.is_ca = is_ca;
     let pair = KeyPair::generate().unwrap();
     let pem = params.self_signed(&pair).unwrap().pem();
-    let [certificate, key] = [("certificate.pem", &pem), ("key.pem", &pair.serialize_pem())].map(|(name, text)| {
+    let [certificate, key] = [
+        ("certificate.pem", &pem),
+        ("key.pem", &pair.serialize_pem()),
+    ]
+    .map(|(name, text)| {
         fs::write(own.path().join(name), text).unwrap();
         own.path().join(name).display().to_string()
     });
@@ -120,8 +195,16 @@ fn a_private_certificate_is_trusted_with_ca_file() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let ca_file = own.path().join("ca.pem");
     let open = |server: &Rclone| {
-        let access = Access { ca_file: Some(ca_file.clone()), ..access(&own, &keys(SECRET)) };
-        store::open(&format!("s3:{}/backups/odin", server.url), "/".as_ref(), access).unwrap()
+        let access = Access {
+            ca_file: Some(ca_file.clone()),
+            ..access(&own, &keys(SECRET))
+        };
+        store::open(
+            &format!("s3:{}/backups/odin", server.url),
+            "/".as_ref(),
+            access,
+        )
+        .unwrap()
     };
 
     let (server, certificate) = with_tls(&folder, &own, IsCa::Ca(BasicConstraints::Unconstrained));
@@ -142,7 +225,11 @@ fn a_private_certificate_is_trusted_with_ca_file() {
 fn dumps_are_listed_but_not_downloaded() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     for day in 1..=1005 {
-        write(&folder.path().join(format!("dumps/pg/{day:04}.dump")), "dump", day * 86_400);
+        write(
+            &folder.path().join(format!("dumps/pg/{day:04}.dump")),
+            "dump",
+            day * 86_400,
+        );
     }
     let server = s3(&folder, &[]);
     access(&own, &keys(SECRET));
@@ -153,23 +240,36 @@ fn dumps_are_listed_but_not_downloaded() {
         credentials.display()
     );
     let config: Config = gjallarhorn_service::config::parse("backup", &text).unwrap();
-    let paths = Paths { root: "/".into(), state: own.path().into(), target: "pg".into() };
+    let paths = Paths {
+        root: "/".into(),
+        state: own.path().into(),
+        target: "pg".into(),
+    };
     let mut source = config.targets["pg"].source.open(&paths, true);
     for readings in 1..=2 {
-        let reading = source.read("2026-12-18T12:00:00Z".parse().unwrap()).unwrap();
+        let reading = source
+            .read("2026-12-18T12:00:00Z".parse().unwrap())
+            .unwrap();
         let backups = &reading.items[""].backups;
-        let newest = backups.iter().map(|backup| backup.finished.as_second()).max();
+        let newest = backups
+            .iter()
+            .map(|backup| backup.finished.as_second())
+            .max();
         assert_eq!((backups.len(), newest), (1005, Some(1005 * 86_400)));
         // A page holds a thousand.
         until("two lists for each reading", DEFAULT_TIMEOUT, || {
             (server.count("LIST BUCKET") >= 2 * readings).then_some(())
         })
         .unwrap();
-        assert_eq!((server.count("LIST BUCKET"), server.count("GET OBJECT")), (2 * readings, 0));
+        assert_eq!(
+            (server.count("LIST BUCKET"), server.count("GET OBJECT")),
+            (2 * readings, 0)
+        );
     }
 }
 
-/// Without reading back, the access key needs `s3:ListBucket` and `s3:GetObject`, and nothing below `data` and `index`.
+/// Without reading back, the access key needs `s3:ListBucket` and `s3:GetObject`, and nothing below
+/// `data` and `index`.
 #[test]
 #[ignore = "needs rclone"]
 fn a_repository_is_read_with_lists_and_gets_only() {
@@ -194,17 +294,34 @@ fn a_repository_is_read_with_lists_and_gets_only() {
         password.display()
     );
     let config: Config = gjallarhorn_service::config::parse("backup", &text).unwrap();
-    let paths = Paths { root: "/".into(), state: own.path().into(), target: "odin".into() };
+    let paths = Paths {
+        root: "/".into(),
+        state: own.path().into(),
+        target: "odin".into(),
+    };
     let mut source = config.targets["odin"].source.open(&paths, false);
     // The keys are listed once. After that, one list is all that a reading with nothing new needs.
     for lists in [2, 3] {
-        let reading = source.read("2026-12-18T12:00:00Z".parse().unwrap()).unwrap();
-        assert_eq!(reading.items.values().map(|item| item.backups.len()).sum::<usize>(), 3);
-        until("the lists", DEFAULT_TIMEOUT, || (server.count("LIST BUCKET") == lists).then_some(())).unwrap();
+        let reading = source
+            .read("2026-12-18T12:00:00Z".parse().unwrap())
+            .unwrap();
+        assert_eq!(
+            reading
+                .items
+                .values()
+                .map(|item| item.backups.len())
+                .sum::<usize>(),
+            3
+        );
+        until("the lists", DEFAULT_TIMEOUT, || {
+            (server.count("LIST BUCKET") == lists).then_some(())
+        })
+        .unwrap();
         let gets = ["keys", "snapshots", "locks"]
             .map(|part| server.count(&format!("GET OBJECT Bucket: backups Object: odin/{part}/")));
         assert_eq!(gets, [2, 3, 1]);
-        // The server has two lines for a list, in some versions a third, and at least one for any other request.
+        // The server has two lines for a list, in some versions a third, and at least one for any
+        // other request.
         let others = server.count("serve s3: ") - server.count("serve s3: Listed") - 2 * lists;
         assert_eq!(others, gets.iter().sum::<usize>());
     }

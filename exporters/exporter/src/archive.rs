@@ -47,8 +47,9 @@ pub(crate) fn pack(recording: &Recording) -> io::Result<Vec<u8>> {
     archive.into_inner()?.finish()
 }
 
-/// If `--root` is an archive, unpacks it and changes the options so that neither the configuration nor the state of this machine is
-/// used, unless they are named. The folder is deleted when the result is dropped.
+/// If `--root` is an archive, unpacks it and changes the options so that neither the configuration
+/// nor the state of this machine is used, unless they are named. The folder is deleted when the
+/// result is dropped.
 pub(crate) fn replay(options: &mut Options) -> anyhow::Result<Option<TempDir>> {
     if !options.root.is_file() {
         return Ok(None);
@@ -62,8 +63,12 @@ pub(crate) fn replay(options: &mut Options) -> anyhow::Result<Option<TempDir>> {
         )
     })?;
     (options.root, options.is_replay) = (root, true);
-    options.state_dir.get_or_insert_with(|| folder.path().join("state"));
-    options.config.get_or_insert_with(|| PathBuf::from("/dev/null"));
+    options
+        .state_dir
+        .get_or_insert_with(|| folder.path().join("state"));
+    options
+        .config
+        .get_or_insert_with(|| PathBuf::from("/dev/null"));
     Ok(Some(folder))
 }
 
@@ -74,7 +79,10 @@ fn unpack(file: &Path, root: &Path) -> anyhow::Result<()> {
     fs::create_dir(root)?;
     let (root, mut links) = (root.canonicalize()?, Vec::new());
     for (count, entry) in archive.entries()?.enumerate() {
-        ensure!(count < LIMIT_ENTRIES, "it has more than {LIMIT_ENTRIES} entries");
+        ensure!(
+            count < LIMIT_ENTRIES,
+            "it has more than {LIMIT_ENTRIES} entries"
+        );
         let mut entry = entry?;
         let path = entry.path()?.into_owned();
         match entry.header().entry_type() {
@@ -82,7 +90,10 @@ fn unpack(file: &Path, root: &Path) -> anyhow::Result<()> {
             EntryType::Symlink => links.push(path.clone()),
             _ => bail!("{path:?} is neither a file, a directory nor a symbolic link"),
         }
-        ensure!(path.is_relative() && entry.unpack_in(&root)?, "{path:?} is outside of the archive");
+        ensure!(
+            path.is_relative() && entry.unpack_in(&root)?,
+            "{path:?} is outside of the archive"
+        );
     }
     // The checksum of gzip is behind the last entry.
     io::copy(&mut archive.into_inner(), &mut io::sink())?;
@@ -90,7 +101,10 @@ fn unpack(file: &Path, root: &Path) -> anyhow::Result<()> {
     // Otherwise the roles would read files of this machine.
     for link in links {
         let is_outside = |end: PathBuf| !end.starts_with(&root) && end != Path::new("/dev/null");
-        ensure!(!root.join(&link).canonicalize().is_ok_and(is_outside), "the link {link:?} leads out of the archive");
+        ensure!(
+            !root.join(&link).canonicalize().is_ok_and(is_outside),
+            "the link {link:?} leads out of the archive"
+        );
     }
     Ok(())
 }

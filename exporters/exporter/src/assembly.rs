@@ -31,13 +31,16 @@ pub(crate) struct Assembly {
 /// # Errors
 /// [`ConfigError`]: the file cannot be read or is invalid.
 pub(crate) fn settings(options: &Options) -> Result<Settings, ConfigError> {
-    options.config_file().map_or_else(|| Ok(Settings::default()), |file| config::load(&file))
+    options
+        .config_file()
+        .map_or_else(|| Ok(Settings::default()), |file| config::load(&file))
 }
 
 /// Reads the configuration, checks which roles this machine needs, and creates them.
 ///
 /// # Errors
-/// An invalid configuration file, a state file of a newer version, or a role that cannot be created.
+/// An invalid configuration file, a state file of a newer version, or a role that cannot be
+/// created.
 pub(crate) fn assemble(options: &Options, paths: &Paths) -> anyhow::Result<Assembly> {
     let settings = settings(options)?;
     let mut seen = load_seen(&paths.state)?;
@@ -55,30 +58,46 @@ pub(crate) fn assemble(options: &Options, paths: &Paths) -> anyhow::Result<Assem
             roles.push((candidate.kind.build)(&settings, paths, &health)?);
         }
     }
-    Ok(Assembly { settings, seen, health, roles })
+    Ok(Assembly {
+        settings,
+        seen,
+        health,
+        roles,
+    })
 }
 
 /// Stores that a role was seen on this machine, and reports whether it is expected and active.
 pub(crate) fn register(candidate: &Candidate, seen: &mut SeenRoles, health: &Health) {
-    let (name, found) = (candidate.kind.name, candidate.found.is_ok() || candidate.is_over_limit());
+    let (name, found) = (
+        candidate.kind.name,
+        candidate.found.is_ok() || candidate.is_over_limit(),
+    );
     if found
         && !candidate.kind.is_configured
         && let Err(failure) = seen.add(name)
     {
-        tracing::warn!(role = name, error = chain(&failure), "cannot store that the role was found here");
+        tracing::warn!(
+            role = name,
+            error = chain(&failure),
+            "cannot store that the role was found here"
+        );
     }
     let row = health.role(name);
     row.expected(candidate.expected || found);
     row.active(found);
 }
 
-/// Loads the roles that were seen before. If that fails, the exporter starts without them, except if a newer version wrote them.
+/// Loads the roles that were seen before. If that fails, the exporter starts without them, except
+/// if a newer version wrote them.
 fn load_seen(folder: &Path) -> Result<SeenRoles, Failure> {
     SeenRoles::load(folder).or_else(|failure| {
         if failure.kind == FailureKind::Unsupported {
             return Err(failure);
         }
-        tracing::warn!(error = chain(&failure), "cannot read which roles were found here before");
+        tracing::warn!(
+            error = chain(&failure),
+            "cannot read which roles were found here before"
+        );
         Ok(SeenRoles::none(folder))
     })
 }
@@ -88,9 +107,15 @@ pub(crate) fn log_candidate(candidate: &Candidate) {
     let role = candidate.kind.name;
     match &candidate.found {
         Ok(found) => tracing::info!(role, found, "role found"),
-        Err(_) if !candidate.runs() => tracing::info!(role, "nothing found for the role, not starting it"),
+        Err(_) if !candidate.runs() => {
+            tracing::info!(role, "nothing found for the role, not starting it")
+        }
         Err(failure) if candidate.is_over_limit() => {
-            tracing::error!(role, error = chain(failure), "the role is over a limit, starting it with what fits");
+            tracing::error!(
+                role,
+                error = chain(failure),
+                "the role is over a limit, starting it with what fits"
+            );
         }
         Err(failure) if candidate.finds_nothing() => {
             tracing::warn!(
@@ -100,7 +125,11 @@ pub(crate) fn log_candidate(candidate: &Candidate) {
             );
         }
         Err(failure) => {
-            tracing::warn!(role, error = chain(failure), "cannot check what the role finds here, starting it")
+            tracing::warn!(
+                role,
+                error = chain(failure),
+                "cannot check what the role finds here, starting it"
+            )
         }
     }
 }

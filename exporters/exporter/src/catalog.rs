@@ -1,4 +1,5 @@
-//! Lists the metrics of all roles as text, Markdown or JSON. Everything comes from the family tables.
+//! Lists the metrics of all roles as text, Markdown or JSON. Everything comes from the family
+//! tables.
 
 mod json;
 mod markdown;

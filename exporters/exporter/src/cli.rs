@@ -59,31 +59,42 @@ pub(crate) struct Options {
     /// Role to run; may be repeated [default: all that this machine needs]
     #[arg(long = "role", value_name = "ROLE", global = true, value_delimiter = ',', value_parser = registry::names())]
     pub(crate) roles: Vec<String>,
-    /// `HOST:PORT` or `:PORT` to listen on; may be repeated [default: :19134, or the role's own port if it is alone]
+    /// `HOST:PORT` or `:PORT` to listen on; may be repeated [default: :19134, or the role's own
+    /// port if it is alone]
     #[arg(long = "web.listen-address", value_name = "ADDRESS", global = true)]
     pub(crate) listen: Vec<String>,
-    /// File with TLS certificate and users, as other exporters have it [default: /etc/gjallarhorn/web.yaml, if it exists]
+    /// File with TLS certificate and users, as other exporters have it [default:
+    /// /etc/gjallarhorn/web.yaml, if it exists]
     #[arg(long = "web.config.file", value_name = "FILE", global = true)]
     pub(crate) web_config: Option<PathBuf>,
-    /// Directory with the /proc, /sys and /dev to read, such as those of the host in a container, or an archive of `record`
+    /// Directory with the /proc, /sys and /dev to read, such as those of the host in a container,
+    /// or an archive of `record`
     #[arg(long, value_name = "FOLDER", default_value = "/", global = true)]
     pub(crate) root: PathBuf,
     /// Whether the root was an archive.
     #[arg(skip)]
     pub(crate) is_replay: bool,
-    /// Directory for data that is kept over a restart [default: StateDirectory= of systemd, else /var/lib/gjallarhorn]
+    /// Directory for data that is kept over a restart [default: StateDirectory= of systemd, else
+    /// /var/lib/gjallarhorn]
     #[arg(long, value_name = "FOLDER", global = true)]
     pub(crate) state_dir: Option<PathBuf>,
-    /// Log this level and above: error, warn, info, debug or trace [default: info for serve, otherwise error]
+    /// Log this level and above: error, warn, info, debug or trace [default: info for serve,
+    /// otherwise error]
     #[arg(long = "log.level", value_name = "LEVEL", global = true)]
     pub(crate) log_level: Option<log::Level>,
     /// Format of the log: logfmt or json
-    #[arg(long = "log.format", value_name = "FORMAT", default_value = "logfmt", global = true)]
+    #[arg(
+        long = "log.format",
+        value_name = "FORMAT",
+        default_value = "logfmt",
+        global = true
+    )]
     pub(crate) log_format: log::Format,
 }
 
 impl Options {
-    /// The configuration file: the one that `--config` names, otherwise [`DEFAULT_FILE`] if it exists.
+    /// The configuration file: the one that `--config` names, otherwise [`DEFAULT_FILE`] if it
+    /// exists.
     pub(crate) fn config_file(&self) -> Option<PathBuf> {
         config_file(self.config.as_deref(), Path::new(DEFAULT_FILE))
     }
@@ -101,18 +112,26 @@ pub(crate) struct SetupFlags {
     /// Remove everything that `setup` made
     #[arg(long)]
     pub(crate) undo: bool,
-    /// Also start the timer that reads the health of the disks with smartctl, as root and without network
+    /// Also start the timer that reads the health of the disks with smartctl, as root and without
+    /// network
     #[arg(long, conflicts_with = "undo")]
     pub(crate) smart: bool,
-    /// Answer only these monitoring hosts, this host and the members of its cluster: names, addresses or networks; may be repeated
-    #[arg(long, value_name = "HOST", value_delimiter = ',', conflicts_with = "undo")]
+    /// Answer only these monitoring hosts, this host and the members of its cluster: names,
+    /// addresses or networks; may be repeated
+    #[arg(
+        long,
+        value_name = "HOST",
+        value_delimiter = ',',
+        conflicts_with = "undo"
+    )]
     pub(crate) allow_from: Vec<String>,
 }
 
 /// Flags of `read-smart`.
 #[derive(Clone, Copy, Debug, Args)]
 pub(crate) struct SmartFlags {
-    /// For a privileged container: change into --root, run the smartctl that is there, and repeat every 10 minutes
+    /// For a privileged container: change into --root, run the smartctl that is there, and repeat
+    /// every 10 minutes
     #[arg(long)]
     pub(crate) container: bool,
 }
@@ -124,8 +143,8 @@ pub(crate) enum Verb {
     Serve,
     /// Print the metrics once
     ///
-    /// Every source is read once. With --output the file is replaced atomically, for the textfile collector of
-    /// node_exporter.
+    /// Every source is read once. With --output the file is replaced atomically, for the textfile
+    /// collector of node_exporter.
     Once {
         /// Write to this file instead of standard output
         #[arg(long, value_name = "FILE")]
@@ -133,14 +152,15 @@ pub(crate) enum Verb {
     },
     /// Check the configuration file, and whether the roles find what they expect
     ///
-    /// Exit code 0 if everything is in order, 1 if an expected role finds nothing or may not read it, 2 if the
-    /// configuration file is invalid.
+    /// Exit code 0 if everything is in order, 1 if an expected role finds nothing or may not read
+    /// it, 2 if the configuration file is invalid.
     Check,
     /// Show what each role finds on this machine
     ///
-    /// `discover backup` looks for backups that are not watched yet: restic repositories, jobs of systemd and cron, ZFS
-    /// snapshots, and those of a Kubernetes cluster. It prints the configuration that watches them. Run it as root: other
-    /// users may not read every crontab. `discover house` does the same for the UPS and the internet connection.
+    /// `discover backup` looks for backups that are not watched yet: restic repositories, jobs of
+    /// systemd and cron, ZFS snapshots, and those of a Kubernetes cluster. It prints the
+    /// configuration that watches them. Run it as root: other users may not read every crontab.
+    /// `discover house` does the same for the UPS and the internet connection.
     Discover {
         /// The role [default: every role]
         #[arg(value_name = "ROLE", value_parser = registry::names())]
@@ -160,9 +180,10 @@ pub(crate) enum Verb {
     },
     /// Report whether a node can be stopped without stopping the cluster
     ///
-    /// Prints one sentence with the reason. Exit code 0 for yes, 1 for no, 3 if it is unknown. Asks the service on this
-    /// machine; without a service, checks the members once. After one node is approved, other nodes are refused until that node has
-    /// been down, or for five minutes at most.
+    /// Prints one sentence with the reason. Exit code 0 for yes, 1 for no, 3 if it is unknown. Asks
+    /// the service on this machine; without a service, checks the members once. After one node is
+    /// approved, other nodes are refused until that node has been down, or for five minutes at
+    /// most.
     SafeToStop {
         /// The node: its host name, address or member id
         #[arg(value_name = "NODE")]
@@ -174,19 +195,23 @@ pub(crate) enum Verb {
         #[arg(long, value_name = "TIME", default_value = "30m", requires = "wait", value_parser = timeout)]
         timeout: Duration,
     },
-    /// Set up the service on this host: the permissions that its roles need, and the backups to watch
+    /// Set up the service on this host: the permissions that its roles need, and the backups to
+    /// watch
     ///
-    /// Shows what this host has and which permissions the service needs. After you confirm, writes a drop-in for the unit, adds backups to
-    /// the configuration file, and restarts the service. Prints the scrape job for Prometheus. Can be run again at any time.
+    /// Shows what this host has and which permissions the service needs. After you confirm, writes
+    /// a drop-in for the unit, adds backups to the configuration file, and restarts the service.
+    /// Prints the scrape job for Prometheus. Can be run again at any time.
     Setup(SetupFlags),
-    /// Read the health of the disks with smartctl, for the role smart; gjallarhorn-smart.timer runs this
+    /// Read the health of the disks with smartctl, for the role smart; gjallarhorn-smart.timer runs
+    /// this
     ///
-    /// Needs root and smartmontools. Wakes no disk that is asleep. Writes /var/lib/gjallarhorn-smart/disks.json.
+    /// Needs root and smartmontools. Wakes no disk that is asleep. Writes
+    /// /var/lib/gjallarhorn-smart/disks.json.
     ReadSmart(SmartFlags),
     /// Record what the roles zfs, pi and node read, for a bug report
     ///
-    /// Writes an archive that --root replays on any machine, and says what is in it. Passwords, keys, arguments of programs and the
-    /// machine-id are left out.
+    /// Writes an archive that --root replays on any machine, and says what is in it. Passwords,
+    /// keys, arguments of programs and the machine-id are left out.
     Record {
         /// The archive to create
         #[arg(value_name = "FILE", default_value = "gjallarhorn-recording.tar.gz")]
@@ -213,5 +238,6 @@ pub(crate) enum Verb {
 /// Reads a time as in the configuration file.
 fn timeout(text: &str) -> Result<Duration, String> {
     let span = config::parse::<Span<1, 86_400>>("--timeout", text);
-    span.map(Span::get).map_err(|_| "expected a time from 1s to 24h, such as 90s or 15m".to_owned())
+    span.map(Span::get)
+        .map_err(|_| "expected a time from 1s to 24h, such as 90s or 15m".to_owned())
 }

@@ -21,7 +21,8 @@ struct Explainer {
     thread: Option<Arc<Worker<String>>>,
 }
 
-/// `/explain/ROLE` of a running service. Each role has a thread of its own, because making the text may read files.
+/// `/explain/ROLE` of a running service. Each role has a thread of its own, because making the text
+/// may read files.
 #[derive(Default)]
 pub(crate) struct Explanations {
     explainers: Mutex<Vec<Explainer>>,
@@ -31,7 +32,9 @@ impl Explanations {
     /// The explanations of these roles.
     pub(crate) fn of(roles: &[Arc<dyn Role>]) -> Arc<Explanations> {
         let explanations = Explanations::default();
-        roles.iter().for_each(|role| explanations.put(Arc::clone(role)));
+        roles
+            .iter()
+            .for_each(|role| explanations.put(Arc::clone(role)));
         Arc::new(explanations)
     }
 
@@ -45,12 +48,19 @@ impl Explanations {
     /// The route `/explain`.
     pub(crate) fn route(self: Arc<Self>) -> Route {
         let answer = move |request: Request| {
-            let wanted = request.head.path().trim_start_matches("/explain").trim_matches('/').to_owned();
+            let wanted = request
+                .head
+                .path()
+                .trim_start_matches("/explain")
+                .trim_matches('/')
+                .to_owned();
             let thread = self.thread(&wanted);
             async move {
                 match thread {
                     Some(Ok(thread)) => answer(&thread).await,
-                    Some(Err(error)) => Answer::text(503, format!("cannot start a thread: {error}\n")),
+                    Some(Err(error)) => {
+                        Answer::text(503, format!("cannot start a thread: {error}\n"))
+                    }
                     None => Answer::text(404, "this role is not running\n"),
                 }
             }
@@ -58,10 +68,13 @@ impl Explanations {
         Route::get("/explain", answer).and_below()
     }
 
-    /// The thread of this role, which is started at the first request; `None` if the role is not running.
+    /// The thread of this role, which is started at the first request; `None` if the role is not
+    /// running.
     fn thread(&self, name: &str) -> Option<io::Result<Arc<Worker<String>>>> {
         let mut explainers = self.explainers();
-        let found = explainers.iter_mut().find(|known| known.role.name() == name)?;
+        let found = explainers
+            .iter_mut()
+            .find(|known| known.role.name() == name)?;
         if let Some(thread) = &found.thread {
             return Some(Ok(Arc::clone(thread)));
         }
@@ -84,7 +97,10 @@ async fn answer(worker: &Worker<String>) -> Answer {
     };
     match response {
         Ok(round) => Answer::text(200, round.value.clone()),
-        Err(_) => Answer::text(503, "the role is not responding: reading a source hangs; /metrics shows which one\n"),
+        Err(_) => Answer::text(
+            503,
+            "the role is not responding: reading a source hangs; /metrics shows which one\n",
+        ),
     }
 }
 
@@ -94,10 +110,18 @@ pub(crate) fn text(role: &dyn Role, now: Timestamp) -> String {
     if !text.ends_with('\n') {
         text.push('\n');
     }
-    let left_out: Vec<String> =
-        role.results().left_out().iter().map(|(name, count)| format!("{count} of {name}")).collect();
+    let left_out: Vec<String> = role
+        .results()
+        .left_out()
+        .iter()
+        .map(|(name, count)| format!("{count} of {name}"))
+        .collect();
     if !left_out.is_empty() {
-        let _ = writeln!(text, "\nSeries over the limit, left out of /metrics: {}.", left_out.join(", "));
+        let _ = writeln!(
+            text,
+            "\nSeries over the limit, left out of /metrics: {}.",
+            left_out.join(", ")
+        );
     }
     let own = alerts::of(&[role.table()]);
     let shared = alerts::of(&[families::TABLE]);
@@ -107,7 +131,13 @@ pub(crate) fn text(role: &dyn Role, now: Timestamp) -> String {
 }
 
 fn listed(alerts: &[alerts::Alert]) -> String {
-    let names: Vec<String> =
-        alerts.iter().map(|found| format!("{} ({})", found.name, found.severities.join(" or "))).collect();
-    if names.is_empty() { String::from("none") } else { names.join(", ") }
+    let names: Vec<String> = alerts
+        .iter()
+        .map(|found| format!("{} ({})", found.name, found.severities.join(" or ")))
+        .collect();
+    if names.is_empty() {
+        String::from("none")
+    } else {
+        names.join(", ")
+    }
 }

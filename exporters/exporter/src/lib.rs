@@ -1,7 +1,7 @@
 //! The program `gjallarhorn-exporter`, in which every exporter is a role.
 //!
-//! `cli` defines the command line, [`registry`] lists the roles, and each verb is a file in `verbs`. This is a library so that
-//! tests can use the list of roles.
+//! `cli` defines the command line, [`registry`] lists the roles, and each verb is a file in
+//! `verbs`. This is a library so that tests can use the list of roles.
 
 mod alerts;
 mod archive;
@@ -33,7 +33,10 @@ pub fn main(arguments: &[OsString], state_directory: Option<&str>) -> ExitCode {
         return code;
     }
     let mut cli = Cli::parse_from(arguments);
-    let program = arguments.first().map(|word| word.to_string_lossy()).unwrap_or_default();
+    let program = arguments
+        .first()
+        .map(|word| word.to_string_lossy())
+        .unwrap_or_default();
     if let Some(kind) = registry::by_program(&program)
         && cli.options.roles.is_empty()
     {
@@ -43,7 +46,11 @@ pub fn main(arguments: &[OsString], state_directory: Option<&str>) -> ExitCode {
         Ok(folder) => folder,
         Err(error) => return verbs::print_error(&error),
     };
-    let paths = Paths::new(&cli.options.root, cli.options.state_dir.as_deref(), state_directory);
+    let paths = Paths::new(
+        &cli.options.root,
+        cli.options.state_dir.as_deref(),
+        state_directory,
+    );
     verbs::run(cli, &paths)
 }
 
@@ -55,5 +62,7 @@ pub fn command() -> clap::Command {
 
 /// The family tables of all roles, and the table of the metrics about the program itself.
 pub fn tables() -> impl Iterator<Item = &'static [&'static Definition]> {
-    registry::chapters().into_iter().map(|chapter| chapter.table)
+    registry::chapters()
+        .into_iter()
+        .map(|chapter| chapter.table)
 }

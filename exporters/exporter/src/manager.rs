@@ -1,4 +1,5 @@
-//! The roles of a running service. They change with a new configuration, and when a role finds something later.
+//! The roles of a running service. They change with a new configuration, and when a role finds
+//! something later.
 //!
 //! In both cases the new roles are created first, so that a failure changes nothing.
 
@@ -43,11 +44,25 @@ impl RoleManager {
         assembly: Assembly,
         explanations: Arc<Explanations>,
     ) -> Result<RoleManager, Failure> {
-        let Assembly { settings, seen, health, roles } = assembly;
+        let Assembly {
+            settings,
+            seen,
+            health,
+            roles,
+        } = assembly;
         let running = roles.iter().map(|role| role.name()).collect();
         let roles = Roles::start(roles, &health)?;
         let (options, paths) = (options.clone(), paths.clone());
-        Ok(RoleManager { options, paths, settings, seen, health, roles, explanations, running })
+        Ok(RoleManager {
+            options,
+            paths,
+            settings,
+            seen,
+            health,
+            roles,
+            explanations,
+            running,
+        })
     }
 
     /// The configuration that is in force.
@@ -60,17 +75,20 @@ impl RoleManager {
         &self.roles
     }
 
-    /// Reads the configuration file again, restarts the roles whose section has changed, and starts roles that find something
-    /// now. Returns one line about it.
+    /// Reads the configuration file again, restarts the roles whose section has changed, and starts
+    /// roles that find something now. Returns one line about it.
     ///
     /// # Errors
     /// The file is invalid, or a role cannot be created. Nothing changes then.
     pub(crate) fn reload(&mut self) -> Result<String, Box<dyn Error + Send + Sync>> {
         let settings = assembly::settings(&self.options)?;
-        let changed = ROLES.iter().filter(|kind| !(kind.same)(&self.settings, &settings));
+        let changed = ROLES
+            .iter()
+            .filter(|kind| !(kind.same)(&self.settings, &settings));
         let affected = changed.filter(|kind| self.running.contains(&kind.name));
-        let built: Result<Vec<_>, Failure> =
-            affected.map(|kind| (kind.build)(&settings, &self.paths, &self.health)).collect();
+        let built: Result<Vec<_>, Failure> = affected
+            .map(|kind| (kind.build)(&settings, &self.paths, &self.health))
+            .collect();
         let built = built?;
         let mut restarted: Vec<&str> = built.iter().map(|role| role.name()).collect();
         built.into_iter().try_for_each(|role| self.put(role))?;
@@ -85,12 +103,20 @@ impl RoleManager {
         Ok(outcome(&restarted, &self.discover()))
     }
 
-    /// Starts roles that did not run because they had found nothing, and do so now. Returns their names.
+    /// Starts roles that did not run because they had found nothing, and do so now. Returns their
+    /// names.
     pub(crate) fn discover(&mut self) -> Vec<&'static str> {
-        let candidates = selection::candidates(&self.options, &self.settings, &self.paths, &self.seen);
-        let missing = candidates.into_iter().filter(|candidate| !self.running.contains(&candidate.kind.name));
+        let candidates =
+            selection::candidates(&self.options, &self.settings, &self.paths, &self.seen);
+        let missing = candidates
+            .into_iter()
+            .filter(|candidate| !self.running.contains(&candidate.kind.name));
         let found: Vec<Candidate> = missing.filter(Candidate::runs).collect();
-        found.iter().filter(|candidate| self.start_candidate(candidate)).map(|candidate| candidate.kind.name).collect()
+        found
+            .iter()
+            .filter(|candidate| self.start_candidate(candidate))
+            .map(|candidate| candidate.kind.name)
+            .collect()
     }
 
     /// Starts a role; false if that fails.
@@ -100,7 +126,11 @@ impl RoleManager {
         let built = (candidate.kind.build)(&self.settings, &self.paths, &self.health);
         let started = built.and_then(|role| self.put(role));
         if let Err(failure) = &started {
-            tracing::error!(role = candidate.kind.name, error = chain(failure), "cannot start the role");
+            tracing::error!(
+                role = candidate.kind.name,
+                error = chain(failure),
+                "cannot start the role"
+            );
         }
         started.is_ok()
     }
@@ -122,6 +152,10 @@ fn outcome(restarted: &[&str], started: &[&str]) -> String {
         ([], []) => String::from("nothing has changed"),
         (restarted, []) => format!("restarted: {}", restarted.join(", ")),
         ([], started) => format!("started: {}", started.join(", ")),
-        (restarted, started) => format!("restarted: {}; started: {}", restarted.join(", "), started.join(", ")),
+        (restarted, started) => format!(
+            "restarted: {}; started: {}",
+            restarted.join(", "),
+            started.join(", ")
+        ),
     }
 }

@@ -15,12 +15,19 @@ pub(crate) struct Paths {
 }
 
 impl Paths {
-    /// The state folder is that of the flag, otherwise the first one in systemd's `STATE_DIRECTORY` (a list with colons),
-    /// otherwise the default.
+    /// The state folder is that of the flag, otherwise the first one in systemd's `STATE_DIRECTORY`
+    /// (a list with colons), otherwise the default.
     pub(crate) fn new(root: &Path, flag: Option<&Path>, systemd: Option<&str>) -> Paths {
-        let given = systemd.and_then(|list| list.split(':').next()).filter(|folder| !folder.is_empty());
-        let state = flag.map(Path::to_owned).or_else(|| given.map(PathBuf::from));
-        Paths { root: root.to_owned(), state: state.unwrap_or_else(|| PathBuf::from(DEFAULT_STATE)) }
+        let given = systemd
+            .and_then(|list| list.split(':').next())
+            .filter(|folder| !folder.is_empty());
+        let state = flag
+            .map(Path::to_owned)
+            .or_else(|| given.map(PathBuf::from));
+        Paths {
+            root: root.to_owned(),
+            state: state.unwrap_or_else(|| PathBuf::from(DEFAULT_STATE)),
+        }
     }
 }
 
@@ -30,7 +37,9 @@ mod tests {
 
     #[test]
     fn the_state_folder_is_that_of_the_flag_then_of_systemd_then_the_default() {
-        let state = |flag: Option<&str>, systemd| Paths::new(Path::new("/"), flag.map(Path::new), systemd).state;
+        let state = |flag: Option<&str>, systemd| {
+            Paths::new(Path::new("/"), flag.map(Path::new), systemd).state
+        };
         assert_eq!(state(Some("/a"), Some("/b")), Path::new("/a"));
         assert_eq!(state(None, Some("/b:/c")), Path::new("/b"));
         assert_eq!(state(None, Some("")), Path::new(DEFAULT_STATE));

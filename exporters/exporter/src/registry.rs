@@ -1,7 +1,8 @@
-//! The list of roles. To add a role, add its crate to the dependencies and one line to `roles!` below.
+//! The list of roles. To add a role, add its crate to the dependencies and one line to `roles!`
+//! below.
 //!
-//! A role is a type that implements [`Exporter`]. The key is its name on the command line, in the configuration file and in the label
-//! `role`.
+//! A role is a type that implements [`Exporter`]. The key is its name on the command line, in the
+//! configuration file and in the label `role`.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -21,8 +22,9 @@ use crate::catalog::Chapter;
 use crate::clients::Network;
 use crate::paths::Paths;
 
-/// Makes the section of the configuration file and the row in [`ROLES`] for each role. It is a macro because the sections have
-/// different types, and serde names the line of a mistake only in the fields of a struct.
+/// Makes the section of the configuration file and the row in [`ROLES`] for each role. It is a
+/// macro because the sections have different types, and serde names the line of a mistake only in
+/// the fields of a struct.
 macro_rules! roles {
     ($($name:ident: $role:ty,)+) => {
         /// The configuration file: one section for each role.
@@ -30,10 +32,12 @@ macro_rules! roles {
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct Settings {
             $(pub(crate) $name: <$role as Exporter>::Config,)+
-            /// Whether metrics whose labels have changed are served with those of the first release instead.
+            /// Whether metrics whose labels have changed are served with those of the first release
+            /// instead.
             #[serde(rename = "old-metric-labels")]
             pub(crate) old_metric_labels: bool,
-            /// The addresses and networks that may ask the exporter, besides this host and the members of its cluster. Empty: all.
+            /// The addresses and networks that may ask the exporter, besides this host and the
+            /// members of its cluster. Empty: all.
             #[serde(rename = "allow-from")]
             #[schemars(with = "Vec<String>")]
             pub(crate) allow_from: Vec<Network>,
@@ -85,27 +89,32 @@ type Build = fn(&Settings, &Paths, &Health) -> Result<Arc<dyn Role>, Failure>;
 /// Lets a role add to the configuration file, of which it gets the meaning, the path and the text.
 type Configure = fn(&Settings, &Path, &str, &mut Setup<'_>) -> Result<Option<Edit>, SetupError>;
 
-/// An [`Exporter`] without its type, for the list. Its functions take the whole configuration instead of one section.
+/// An [`Exporter`] without its type, for the list. Its functions take the whole configuration
+/// instead of one section.
 pub struct Kind {
     /// The role's name.
     pub name: &'static str,
     /// What it monitors, in one sentence.
     pub about: &'static str,
-    /// Whether the role runs only because of its section in the configuration. Then it is not expected once that section is gone.
+    /// Whether the role runs only because of its section in the configuration. Then it is not
+    /// expected once that section is gone.
     pub(crate) is_configured: bool,
     /// The port when only this role is served.
     pub port: u16,
     /// Its metrics.
     pub table: &'static [&'static Definition],
-    /// Describes what the role finds on the machine below a root folder, or in its configuration; `absent` if nothing. Blocks.
+    /// Describes what the role finds on the machine below a root folder, or in its configuration;
+    /// `absent` if nothing. Blocks.
     pub(crate) look: fn(&Settings, &Path) -> Result<String, Failure>,
     /// Creates the role and starts its child processes. Blocks.
     pub(crate) build: Build,
     /// Whether the section of the role is the same in two configuration files.
     pub(crate) same: fn(&Settings, &Settings) -> bool,
-    /// The main function of its child process, if it has one. Gets the arguments after the hidden verb `NAME-child`.
+    /// The main function of its child process, if it has one. Gets the arguments after the hidden
+    /// verb `NAME-child`.
     pub(crate) child: Option<ChildMain>,
-    /// The section of the configuration file that suits this machine; `None` if the role needs no configuration. Blocks.
+    /// The section of the configuration file that suits this machine; `None` if the role needs no
+    /// configuration. Blocks.
     pub(crate) propose: fn(&Settings, &Paths) -> Option<String>,
     pub(crate) configure: Configure,
     pub(crate) rights: fn(&Settings, &Path) -> Vec<Right>,
@@ -122,13 +131,25 @@ impl Kind {
             port: R::PORT,
             table: R::TABLE,
             look: |settings, root| R::look(R::section(settings), root),
-            build: |settings, paths, health| R::build(R::section(settings), &paths.root, &paths.state, health),
+            build: |settings, paths, health| {
+                R::build(R::section(settings), &paths.root, &paths.state, health)
+            },
             same: |one, other| R::section(one) == R::section(other),
             child: R::CHILD,
-            propose: |settings, paths| R::PROPOSE.map(|text| text(R::section(settings), &paths.root, &paths.state)),
+            propose: |settings, paths| {
+                R::PROPOSE.map(|text| text(R::section(settings), &paths.root, &paths.state))
+            },
             configure: |settings, path, text, setup| {
                 let section_in = &|edited: &str| only_change::<R>(settings, edited);
-                R::configure(&ConfigFile { path, text, section: R::section(settings), section_in }, setup)
+                R::configure(
+                    &ConfigFile {
+                        path,
+                        text,
+                        section: R::section(settings),
+                        section_in,
+                    },
+                    setup,
+                )
             },
             rights: |settings, root| R::rights(R::section(settings), root),
             steps: R::steps,
@@ -137,7 +158,8 @@ impl Kind {
     }
 }
 
-/// The section of a role in the text `edited`, if that is valid and differs from `settings` nowhere else.
+/// The section of a role in the text `edited`, if that is valid and differs from `settings` nowhere
+/// else.
 fn only_change<R: Registered>(settings: &Settings, edited: &str) -> Option<R::Config> {
     let mut edited: Settings = config::parse("", edited).ok()?;
     let section = std::mem::replace(R::section_mut(&mut edited), R::section(settings).clone());
@@ -167,7 +189,11 @@ pub(crate) fn chapters() -> Vec<Chapter> {
         about: "Health of the exporter, its roles and their sources.",
         table: families::TABLE,
     };
-    let roles = ROLES.iter().map(|kind| Chapter { name: kind.name, about: kind.about, table: kind.table });
+    let roles = ROLES.iter().map(|kind| Chapter {
+        name: kind.name,
+        about: kind.about,
+        table: kind.table,
+    });
     roles.chain([shared]).collect()
 }
 
@@ -191,8 +217,14 @@ mod tests {
     #[test]
     fn a_role_may_change_only_its_own_section() {
         let settings: Settings = config::parse("", "zfs: {interval: 1m}").unwrap();
-        let section = |text| only_change::<gjallarhorn_role_house::exporter::HouseExporter>(&settings, text);
-        assert!(section("{zfs: {interval: 1m}, house: {network: {}}}").unwrap().network.is_some());
+        let section =
+            |text| only_change::<gjallarhorn_role_house::exporter::HouseExporter>(&settings, text);
+        assert!(
+            section("{zfs: {interval: 1m}, house: {network: {}}}")
+                .unwrap()
+                .network
+                .is_some()
+        );
         assert_eq!(section("{zfs: {interval: 2m}, house: {network: {}}}"), None);
         assert_eq!(section("{zfs: {interval: 1m}, house: {zzz: 1}}"), None);
     }
@@ -202,6 +234,13 @@ mod tests {
     fn the_tables_of_all_roles_are_good_together() {
         let tables: Vec<_> = chapters().iter().map(|chapter| chapter.table).collect();
         let findings = gjallarhorn_metrics::lint::tables(&tables);
-        assert!(findings.is_empty(), "{}", findings.iter().map(|finding| format!("{finding}\n")).collect::<String>());
+        assert!(
+            findings.is_empty(),
+            "{}",
+            findings
+                .iter()
+                .map(|finding| format!("{finding}\n"))
+                .collect::<String>()
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The roles that were seen on this machine and are therefore expected, stored in `roles.yaml`.
 //!
-//! When a disk controller fails, its pools, their device and the kernel module can be gone after a reboot. Without this file,
-//! the machine would look as if it never had any pools. To make the exporter forget a role, the user removes the file.
+//! When a disk controller fails, its pools, their device and the kernel module can be gone after a
+//! reboot. Without this file, the machine would look as if it never had any pools. To make the
+//! exporter forget a role, the user removes the file.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -28,7 +29,8 @@ pub(crate) struct SeenRoles {
 }
 
 impl SeenRoles {
-    /// Loads the file in the state folder `folder`. If it cannot be parsed, it is renamed, which is logged.
+    /// Loads the file in the state folder `folder`. If it cannot be parsed, it is renamed, which is
+    /// logged.
     ///
     /// # Errors
     /// The file exists and cannot be read.
@@ -47,7 +49,10 @@ impl SeenRoles {
 
     /// No roles, if the file cannot be read.
     pub(crate) fn none(folder: &Path) -> SeenRoles {
-        SeenRoles { file: StateFile::new(folder, "roles.yaml", VERSION), seen: Seen::default() }
+        SeenRoles {
+            file: StateFile::new(folder, "roles.yaml", VERSION),
+            seen: Seen::default(),
+        }
     }
 
     /// Whether the role was seen on this machine.
@@ -60,6 +65,10 @@ impl SeenRoles {
     /// # Errors
     /// The file cannot be written. The role is still expected until the program ends.
     pub(crate) fn add(&mut self, role: &str) -> Result<(), Failure> {
-        if self.seen.roles.insert(role.to_owned()) { self.file.store(&self.seen) } else { Ok(()) }
+        if self.seen.roles.insert(role.to_owned()) {
+            self.file.store(&self.seen)
+        } else {
+            Ok(())
+        }
     }
 }

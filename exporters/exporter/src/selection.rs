@@ -1,4 +1,5 @@
-//! Selects the roles to run: those on the command line, otherwise all that find something or were seen on this machine before.
+//! Selects the roles to run: those on the command line, otherwise all that find something or were
+//! seen on this machine before.
 
 use gjallarhorn_service::{Failure, FailureKind};
 
@@ -24,21 +25,35 @@ impl Candidate {
 
     /// Whether there is more than the role can watch. It runs, and leaves the rest out.
     pub(crate) fn is_over_limit(&self) -> bool {
-        self.kind.is_configured && matches!(&self.found, Err(failure) if failure.kind == FailureKind::Oversized)
+        self.kind.is_configured
+            && matches!(&self.found, Err(failure) if failure.kind == FailureKind::Oversized)
     }
 
-    /// Whether there is nothing for the role on this machine. If it may not read its sources, this is false.
+    /// Whether there is nothing for the role on this machine. If it may not read its sources, this
+    /// is false.
     pub(crate) fn finds_nothing(&self) -> bool {
         matches!(&self.found, Err(failure) if failure.kind == FailureKind::Absent)
     }
 }
 
 /// Checks for every role what it finds on this machine. Blocks.
-pub(crate) fn candidates(options: &Options, settings: &Settings, paths: &Paths, seen: &SeenRoles) -> Vec<Candidate> {
-    let named: Vec<&Kind> = options.roles.iter().filter_map(|name| registry::by_name(name)).collect();
-    let kinds = ROLES.iter().filter(|kind| named.is_empty() || named.iter().any(|named| named.name == kind.name));
+pub(crate) fn candidates(
+    options: &Options,
+    settings: &Settings,
+    paths: &Paths,
+    seen: &SeenRoles,
+) -> Vec<Candidate> {
+    let named: Vec<&Kind> = options
+        .roles
+        .iter()
+        .filter_map(|name| registry::by_name(name))
+        .collect();
+    let kinds = ROLES
+        .iter()
+        .filter(|kind| named.is_empty() || named.iter().any(|named| named.name == kind.name));
     // Other roles would connect to the addresses that they find in a stranger's archive.
-    let kinds = kinds.filter(|kind| !options.is_replay || crate::archive::ROLES.contains(&kind.name));
+    let kinds =
+        kinds.filter(|kind| !options.is_replay || crate::archive::ROLES.contains(&kind.name));
     let candidate = |kind: &'static Kind| Candidate {
         kind,
         found: (kind.look)(settings, &paths.root),

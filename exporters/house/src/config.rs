@@ -25,7 +25,12 @@ pub struct Config {
 
 impl Default for Config {
     fn default() -> Self {
-        Config { ups: Vec::new(), network: None, websites: Vec::new(), interval: Span::seconds(30) }
+        Config {
+            ups: Vec::new(),
+            network: None,
+            websites: Vec::new(),
+            interval: Span::seconds(30),
+        }
     }
 }
 
@@ -45,8 +50,16 @@ pub struct Network {
 
 impl Default for Network {
     fn default() -> Self {
-        let internet = vec![Ipv4Addr::new(1, 1, 1, 1).into(), Ipv4Addr::new(9, 9, 9, 9).into()];
-        Network { gateway: None, internet, dns: Vec::new(), name: Name("example.com".to_owned()) }
+        let internet = vec![
+            Ipv4Addr::new(1, 1, 1, 1).into(),
+            Ipv4Addr::new(9, 9, 9, 9).into(),
+        ];
+        Network {
+            gateway: None,
+            internet,
+            dns: Vec::new(),
+            name: Name("example.com".to_owned()),
+        }
     }
 }
 
@@ -96,8 +109,15 @@ impl TryFrom<String> for UpsAddress {
         let (name, server) = written.split_once('@').unwrap_or((&written, "localhost"));
         let is_name = !name.is_empty() && name.bytes().all(|byte| is_letter(byte) || byte == b'.');
         match host_and_port(server, NUT_PORT).filter(|_| is_name) {
-            Some((host, port)) => Ok(UpsAddress { name: name.to_owned(), host, port, written }),
-            None => Err(format!("`{written}` is not a UPS such as `rack`, `rack@nas` or `rack@nas:3493`")),
+            Some((host, port)) => Ok(UpsAddress {
+                name: name.to_owned(),
+                host,
+                port,
+                written,
+            }),
+            None => Err(format!(
+                "`{written}` is not a UPS such as `rack`, `rack@nas` or `rack@nas:3493`"
+            )),
         }
     }
 }
@@ -120,7 +140,11 @@ impl Website {
     /// The value of the label `target`: the host and the path, without what is usual.
     #[must_use]
     pub fn target(&self) -> String {
-        let port = if self.port == usual_port(self.tls) { String::new() } else { format!(":{}", self.port) };
+        let port = if self.port == usual_port(self.tls) {
+            String::new()
+        } else {
+            format!(":{}", self.port)
+        };
         let path = self.path.split('?').next().unwrap_or_default();
         format!("{}{port}{}", self.host, path.trim_end_matches('/'))
     }
@@ -148,10 +172,23 @@ impl TryFrom<String> for Website {
             _ => return Err(advice().to_owned()),
         };
         let (server, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
-        let path = if path.starts_with('/') { path.to_owned() } else { format!("/{path}") };
-        let is_path = path.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#');
-        let (host, port) = host_and_port(server, usual_port(tls)).filter(|_| is_path).ok_or_else(advice)?;
-        Ok(Website { tls, host, port, path })
+        let path = if path.starts_with('/') {
+            path.to_owned()
+        } else {
+            format!("/{path}")
+        };
+        let is_path = path
+            .bytes()
+            .all(|byte| byte.is_ascii_graphic() && byte != b'#');
+        let (host, port) = host_and_port(server, usual_port(tls))
+            .filter(|_| is_path)
+            .ok_or_else(advice)?;
+        Ok(Website {
+            tls,
+            host,
+            port,
+            path,
+        })
     }
 }
 
@@ -188,10 +225,15 @@ mod tests {
         for text in ["network:", "network: {}"] {
             assert_eq!(config(text).network, Some(Network::default()), "{text}");
         }
-        let network = config("network: {gateway: 192.168.1.1, internet: [8.8.8.8], dns: ['fd00::1'], name: heise.de}");
+        let network = config(
+            "network: {gateway: 192.168.1.1, internet: [8.8.8.8], dns: ['fd00::1'], name: heise.de}",
+        );
         let network = network.network.unwrap();
         assert_eq!(network.gateway.unwrap().to_string(), "192.168.1.1");
-        assert_eq!((network.internet.len(), network.dns[0].to_string().as_str()), (1, "fd00::1"));
+        assert_eq!(
+            (network.internet.len(), network.dns[0].to_string().as_str()),
+            (1, "fd00::1")
+        );
         assert!(error("network: {name: a..b}").contains("`a..b` is not a DNS name"));
         assert!(error("network: {gateway: router}").contains("house:1"));
     }
@@ -206,8 +248,19 @@ mod tests {
         assert_eq!(ups("rack"), is("rack", "localhost", 3493));
         assert_eq!(ups("rack@nas"), is("rack", "nas", 3493));
         assert_eq!(ups("rack@[fd00::1]:13493"), is("rack", "fd00::1", 13493));
-        for bad in ["", "@nas", "rack@", "rack@nas:x", "rack@nas:0", "rack\nLOGOUT", "my ups"] {
-            assert!(ups(bad).unwrap_err().contains("is not a UPS such as"), "{bad}");
+        for bad in [
+            "",
+            "@nas",
+            "rack@",
+            "rack@nas:x",
+            "rack@nas:0",
+            "rack\nLOGOUT",
+            "my ups",
+        ] {
+            assert!(
+                ups(bad).unwrap_err().contains("is not a UPS such as"),
+                "{bad}"
+            );
         }
     }
 
@@ -222,9 +275,19 @@ mod tests {
         assert_eq!(format!("{cloud:?}"), "cloud.example.org/status");
         assert_eq!(website("http://nas:5000").unwrap().target(), "nas:5000");
         assert_eq!(website("https://nas?x").unwrap().path, "/?x");
-        for bad in ["cloud.example.org", "ftp://a", "https://", "https://a b", "https://a/b c", "https://u:p@a/"] {
+        for bad in [
+            "cloud.example.org",
+            "ftp://a",
+            "https://",
+            "https://a b",
+            "https://a/b c",
+            "https://u:p@a/",
+        ] {
             let error = website(bad).unwrap_err();
-            assert!(error.contains("https://cloud.example.org"), "{bad}: {error}");
+            assert!(
+                error.contains("https://cloud.example.org"),
+                "{bad}: {error}"
+            );
         }
     }
 }

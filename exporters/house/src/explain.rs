@@ -18,7 +18,10 @@ pub(crate) fn text(house: &House, now: Timestamp) -> String {
     let readings = lock(&house.readings);
     kernel(&readings, now, &mut out);
     upses(house, &readings, now, &mut out);
-    for (title, probes) in [("Network", &readings.network), ("Websites", &readings.websites)] {
+    for (title, probes) in [
+        ("Network", &readings.network),
+        ("Websites", &readings.websites),
+    ] {
         if let Some((taken, probes)) = probes {
             let _ = writeln!(out, "\n{title} (probed {})", ago(now.since(*taken)));
             probes.iter().for_each(|found| probe(found, now, &mut out));
@@ -26,10 +29,21 @@ pub(crate) fn text(house: &House, now: Timestamp) -> String {
     }
     errors(house, now, &mut out);
     let config = &house.config;
-    let missing = [("a UPS", config.ups.is_empty()), ("the internet connection", config.network.is_none())];
-    let missing: Vec<&str> = missing.into_iter().filter(|(_, missing)| *missing).map(|(name, _)| name).collect();
+    let missing = [
+        ("a UPS", config.ups.is_empty()),
+        ("the internet connection", config.network.is_none()),
+    ];
+    let missing: Vec<&str> = missing
+        .into_iter()
+        .filter(|(_, missing)| *missing)
+        .map(|(name, _)| name)
+        .collect();
     if !missing.is_empty() {
-        let _ = writeln!(out, "\nNot configured: {}. See gjallarhorn-exporter discover house", missing.join(", "));
+        let _ = writeln!(
+            out,
+            "\nNot configured: {}. See gjallarhorn-exporter discover house",
+            missing.join(", ")
+        );
     }
     out
 }
@@ -45,7 +59,12 @@ fn kernel(readings: &Readings, now: Timestamp, out: &mut String) {
         return;
     };
     let _ = writeln!(out, "Disks with ext4 (read {})", ago(now.since(*taken)));
-    for Filesystem { device, errors, last_error } in filesystems {
+    for Filesystem {
+        device,
+        errors,
+        last_error,
+    } in filesystems
+    {
         let age = last_error.map(|time| ago(now.unix.saturating_sub(Duration::from_secs(time))));
         match age {
             None if *errors == 0 => line(device, "no errors", out),
@@ -55,7 +74,9 @@ fn kernel(readings: &Readings, now: Timestamp, out: &mut String) {
     }
     let ecc = match readings.ecc {
         Some((_, Some(true))) => "the kernel reports its errors",
-        Some((_, Some(false))) => "its errors are NOT reported: the kernel has no driver for the memory controller",
+        Some((_, Some(false))) => {
+            "its errors are NOT reported: the kernel has no driver for the memory controller"
+        }
         Some((_, None)) => "none, or unknown",
         None => "cannot be read",
     };
@@ -70,8 +91,16 @@ fn upses(house: &House, readings: &Readings, now: Timestamp, out: &mut String) {
     out.push_str("\nUPS\n");
     for name in house.config.ups.iter().map(|ups| &ups.written) {
         match readings.upses.get(name) {
-            Some((taken, ups)) => line(name, &format!("{}, read {}", ups_text(ups), ago(now.since(*taken))), out),
-            None => line(name, "cannot be read: a power cut would not be noticed", out),
+            Some((taken, ups)) => line(
+                name,
+                &format!("{}, read {}", ups_text(ups), ago(now.since(*taken))),
+                out,
+            ),
+            None => line(
+                name,
+                "cannot be read: a power cut would not be noticed",
+                out,
+            ),
         }
     }
 }
@@ -88,9 +117,19 @@ fn ups_text(ups: &Ups) -> String {
     };
     let mut text = format!("{state} ({})", words.join(" "));
     let percent = |ratio: f64| format!("{:.0} %", ratio * 100.0);
-    let runtime = ups.runtime.map(|seconds| span(Duration::from_secs_f64(seconds)));
-    let parts = [("battery", ups.charge.map(percent)), ("lasts", runtime), ("load", ups.load.map(percent))];
-    parts.into_iter().for_each(|(name, value)| value.iter().for_each(|value| _ = write!(text, ", {name} {value}")));
+    let runtime = ups
+        .runtime
+        .map(|seconds| span(Duration::from_secs_f64(seconds)));
+    let parts = [
+        ("battery", ups.charge.map(percent)),
+        ("lasts", runtime),
+        ("load", ups.load.map(percent)),
+    ];
+    parts.into_iter().for_each(|(name, value)| {
+        value
+            .iter()
+            .for_each(|value| _ = write!(text, ", {name} {value}"))
+    });
     text
 }
 
@@ -99,19 +138,33 @@ fn probe(probe: &Probe, now: Timestamp, out: &mut String) {
         Ok(took) => format!("answers within {} ms", took.as_millis() + 1),
         Err(error) => format!("NO ANSWER: {error}"),
     };
-    let expiry = probe.expiry.map(|end| match Duration::from_secs(end).checked_sub(now.unix) {
-        Some(left) => format!(", certificate ends in {}", span(left)),
-        None => ", certificate HAS EXPIRED".to_owned(),
-    });
+    let expiry = probe
+        .expiry
+        .map(|end| match Duration::from_secs(end).checked_sub(now.unix) {
+            Some(left) => format!(", certificate ends in {}", span(left)),
+            None => ", certificate HAS EXPIRED".to_owned(),
+        });
     let name = format!("{:<9}{}", probe.layer.word(), probe.target);
-    line(&name, &format!("{outcome} ({}){}", probe.how, expiry.unwrap_or_default()), out);
+    line(
+        &name,
+        &format!("{outcome} ({}){}", probe.how, expiry.unwrap_or_default()),
+        out,
+    );
 }
 
 /// Writes why sources cannot be read.
 fn errors(house: &House, now: Timestamp, out: &mut String) {
-    let failed = house.results.health(now).into_iter().filter(|row| !row.error.is_empty());
+    let failed = house
+        .results
+        .health(now)
+        .into_iter()
+        .filter(|row| !row.error.is_empty());
     for row in failed {
-        let name = if row.source == UPS { format!("{UPS} {}", row.item) } else { row.source.to_owned() };
+        let name = if row.source == UPS {
+            format!("{UPS} {}", row.item)
+        } else {
+            row.source.to_owned()
+        };
         let _ = write!(out, "\nCannot read {name}:\n  {}\n", row.error);
     }
 }

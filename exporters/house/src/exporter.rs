@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`HouseExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`HouseExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -21,7 +22,8 @@ use crate::source::{filesystems, memory, network};
 
 /// How often files of the kernel are read. None of them can block.
 const KERNEL_INTERVAL: Duration = Duration::from_secs(60);
-/// The deadline for servers. Names are resolved by the system, which may take longer than the question itself.
+/// The deadline for servers. Names are resolved by the system, which may take longer than the
+/// question itself.
 const DEADLINE: Duration = Duration::from_secs(30);
 
 /// The role `house`, for the list of roles.
@@ -31,14 +33,18 @@ pub struct HouseExporter;
 impl Exporter for HouseExporter {
     type Config = Config;
 
-    const ABOUT: &str = "Disks with errors, ECC memory, power cuts, the internet connection and websites.";
+    const ABOUT: &str =
+        "Disks with errors, ECC memory, power cuts, the internet connection and websites.";
     const PORT: u16 = 19139;
     const TABLE: &[&Definition] = TABLE;
     const RULES: &str = include_str!("../../../rules/essential/house.yaml");
-    /// The role is never missed: a disk that is unplugged or a section that is deleted is no failure.
+    /// The role is never missed: a disk that is unplugged or a section that is deleted is no
+    /// failure.
     const IS_CONFIGURED: bool = true;
-    /// What `discover house` prints: a section of the configuration for the UPS and the network of this host.
-    const PROPOSE: Propose<Config> = Some(|config, root, _state| crate::discover::text(config, root));
+    /// What `discover house` prints: a section of the configuration for the UPS and the network of
+    /// this host.
+    const PROPOSE: Propose<Config> =
+        Some(|config, root, _state| crate::discover::text(config, root));
 
     /// What there is to monitor on the machine below `root`, in words.
     ///
@@ -52,10 +58,17 @@ impl Exporter for HouseExporter {
             count => Some(format!("{count} {many}")),
         };
         let found = [
-            counted(filesystems::devices(&root)?.len(), "ext4 file system", "ext4 file systems"),
+            counted(
+                filesystems::devices(&root)?.len(),
+                "ext4 file system",
+                "ext4 file systems",
+            ),
             memory::is_ecc_reported(&root)?.map(|_| "ECC memory".to_owned()),
             counted(config.ups.len(), "UPS", "UPSes"),
-            config.network.as_ref().map(|_| "the internet connection".to_owned()),
+            config
+                .network
+                .as_ref()
+                .map(|_| "the internet connection".to_owned()),
             counted(config.websites.len(), "website", "websites"),
         ];
         let found: Vec<String> = found.into_iter().flatten().collect();
@@ -70,11 +83,19 @@ impl Exporter for HouseExporter {
     }
 
     /// Creates the role. It keeps no data over a restart.
-    fn build(config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    fn build(
+        config: &Config,
+        root: &Path,
+        _state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
         Ok(Arc::new(House::new(config, root, health)))
     }
 
-    fn configure(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Result<Option<Edit>, SetupError> {
+    fn configure(
+        file: &ConfigFile<'_, Config>,
+        setup: &mut Setup<'_>,
+    ) -> Result<Option<Edit>, SetupError> {
         crate::setup::configure(file, setup)
     }
 }
@@ -104,11 +125,19 @@ impl Role for House {
         if let Some(network) = self.config.network.clone() {
             let house = Arc::clone(&self);
             let count = network.internet.len() + network.dns.len();
-            polls.push(of_probes(Poll::every(interval, NETWORK, move |now| house.probe_network(&network, now)), count));
+            polls.push(of_probes(
+                Poll::every(interval, NETWORK, move |now| {
+                    house.probe_network(&network, now)
+                }),
+                count,
+            ));
         }
         if !self.config.websites.is_empty() {
             let count = self.config.websites.len();
-            polls.push(of_probes(Poll::every(interval, WEBSITES, move |now| self.probe_websites(now)), count));
+            polls.push(of_probes(
+                Poll::every(interval, WEBSITES, move |now| self.probe_websites(now)),
+                count,
+            ));
         }
         polls
     }
@@ -118,9 +147,14 @@ impl Role for House {
     }
 }
 
-/// Gives a poll the time for `count` probes of which none gets an answer. Its samples last until the next such round has ended.
+/// Gives a poll the time for `count` probes of which none gets an answer. Its samples last until
+/// the next such round has ended.
 fn of_probes(poll: Poll, count: usize) -> Poll {
     let turns = u32::try_from(count.div_ceil(network::AT_ONCE).max(1)).unwrap_or(u32::MAX);
     let poll = poll.deadline(DEADLINE * turns);
-    if turns > 1 { poll.stale_after(2 * DEADLINE * turns) } else { poll }
+    if turns > 1 {
+        poll.stale_after(2 * DEADLINE * turns)
+    } else {
+        poll
+    }
 }

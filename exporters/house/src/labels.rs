@@ -17,7 +17,8 @@ label_values! {
 }
 
 label_values! {
-    /// The words in `ups.status`, as NUT writes them (its developer guide, chapter "Status data"). Several can be set.
+    /// The words in `ups.status`, as NUT writes them (its developer guide, chapter "Status data").
+    /// Several can be set.
     pub enum Flag {
         /// On mains.
         Online = "OL",

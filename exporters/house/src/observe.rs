@@ -3,8 +3,8 @@
 use gjallarhorn_metrics::Snapshot;
 
 use crate::families::{
-    CERTIFICATE_EXPIRY, ECC_REPORTED, FILESYSTEM_ERRORS, FILESYSTEM_INFO, FILESYSTEM_LAST_ERROR, PROBE_DURATION,
-    PROBE_SUCCESS, UPS_CHARGE, UPS_LOAD, UPS_RUNTIME, UPS_STATUS, UPS_UP,
+    CERTIFICATE_EXPIRY, ECC_REPORTED, FILESYSTEM_ERRORS, FILESYSTEM_INFO, FILESYSTEM_LAST_ERROR,
+    PROBE_DURATION, PROBE_SUCCESS, UPS_CHARGE, UPS_LOAD, UPS_RUNTIME, UPS_STATUS, UPS_UP,
 };
 use crate::labels::Flag;
 use crate::parse::nut::Ups;
@@ -21,9 +21,17 @@ pub fn filesystems(filesystems: &[Filesystem]) -> Snapshot {
 }
 
 /// The same, and the mount points of these devices.
-pub(crate) fn mounted_filesystems(filesystems: &[Filesystem], mount_points: &[(&str, String)]) -> Snapshot {
+pub(crate) fn mounted_filesystems(
+    filesystems: &[Filesystem],
+    mount_points: &[(&str, String)],
+) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
-    for Filesystem { device, errors, last_error } in filesystems {
+    for Filesystem {
+        device,
+        errors,
+        last_error,
+    } in filesystems
+    {
         samples.push(&FILESYSTEM_ERRORS, [device], *errors);
         samples.push_some(&FILESYSTEM_LAST_ERROR, [device], *last_error);
     }
@@ -46,8 +54,12 @@ pub fn memory(is_reported: Option<bool>) -> Snapshot {
 pub fn ups(name: &str, ups: Option<&Ups>) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     samples.push(&UPS_UP, [name], ups.is_some());
-    let Some(ups) = ups else { return samples.finish() };
-    Flag::ALL.iter().for_each(|flag| samples.push(&UPS_STATUS, [name, flag.word()], ups.status.contains(flag)));
+    let Some(ups) = ups else {
+        return samples.finish();
+    };
+    Flag::ALL
+        .iter()
+        .for_each(|flag| samples.push(&UPS_STATUS, [name, flag.word()], ups.status.contains(flag)));
     samples.push_some(&UPS_CHARGE, [name], ups.charge);
     samples.push_some(&UPS_RUNTIME, [name], ups.runtime);
     samples.push_some(&UPS_LOAD, [name], ups.load);
@@ -58,9 +70,20 @@ pub fn ups(name: &str, ups: Option<&Ups>) -> Snapshot {
 #[must_use]
 pub fn probes(probes: &[Probe]) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
-    for Probe { layer, target, outcome, expiry, .. } in probes {
+    for Probe {
+        layer,
+        target,
+        outcome,
+        expiry,
+        ..
+    } in probes
+    {
         samples.push(&PROBE_SUCCESS, [layer.word(), target], outcome.is_ok());
-        samples.push_some(&PROBE_DURATION, [layer.word(), target], outcome.as_ref().ok().copied());
+        samples.push_some(
+            &PROBE_DURATION,
+            [layer.word(), target],
+            outcome.as_ref().ok().copied(),
+        );
         samples.push_some(&CERTIFICATE_EXPIRY, [target], *expiry);
     }
     samples.finish()

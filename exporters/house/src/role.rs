@@ -51,7 +51,8 @@ pub(crate) struct Readings {
     pub(crate) upses: BTreeMap<String, (Timestamp, Ups)>,
     pub(crate) network: Option<(Timestamp, Vec<Probe>)>,
     pub(crate) websites: Option<(Timestamp, Vec<Probe>)>,
-    /// The last gateway in the routes of the host. When its cable is unplugged, the route is gone too.
+    /// The last gateway in the routes of the host. When its cable is unplugged, the route is gone
+    /// too.
     gateway: Option<IpAddr>,
     /// Whether that gateway has answered since the start.
     has_answered: bool,
@@ -61,19 +62,32 @@ impl House {
     /// The role for the machine below `root`.
     pub(crate) fn new(config: &Config, root: &Path, health: &Health) -> House {
         let (config, root, results) = (config.clone(), Root::new(root), Results::new(NAME, health));
-        House { config, root, results, readings: Mutex::default() }
+        House {
+            config,
+            root,
+            results,
+            readings: Mutex::default(),
+        }
     }
 
     /// Reads the errors of file systems, and whether those of the memory are reported.
     pub(crate) fn read_kernel(&self, now: Timestamp) -> Result<(), Failure> {
-        let ecc = self.results.read(ECC, "", || memory::is_ecc_reported(&self.root));
+        let ecc = self
+            .results
+            .read(ECC, "", || memory::is_ecc_reported(&self.root));
         if let Ok(is_reported) = &ecc {
-            self.results.put(ECC, "", now, observe::memory(*is_reported));
+            self.results
+                .put(ECC, "", now, observe::memory(*is_reported));
         }
         lock(&self.readings).ecc = ecc.ok().map(|is_reported| (now, is_reported));
         let filesystems = filesystems::read(&self.root)?;
         let mount_points = filesystems::mount_points(&self.root, &filesystems);
-        self.results.put(EXT4, "", now, observe::mounted_filesystems(&filesystems, &mount_points));
+        self.results.put(
+            EXT4,
+            "",
+            now,
+            observe::mounted_filesystems(&filesystems, &mount_points),
+        );
         lock(&self.readings).filesystems = Some((now, filesystems));
         Ok(())
     }
@@ -82,22 +96,39 @@ impl House {
     pub(crate) fn read_ups(&self, address: &UpsAddress, now: Timestamp) -> Result<(), Failure> {
         let name = &address.written;
         let outcome = ups::read(address);
-        self.results.put(UPS, name, now, observe::ups(name, outcome.as_ref().ok()));
+        self.results
+            .put(UPS, name, now, observe::ups(name, outcome.as_ref().ok()));
         lock(&self.readings).upses.remove(name);
-        lock(&self.readings).upses.insert(name.clone(), (now, outcome?));
+        lock(&self.readings)
+            .upses
+            .insert(name.clone(), (now, outcome?));
         Ok(())
     }
 
     /// Probes the gateway, addresses outside and the DNS servers.
     pub(crate) fn probe_network(&self, network: &Network, now: Timestamp) -> Result<(), Failure> {
         let gateway = self.gateway(network);
-        let dns = if network.dns.is_empty() { network::resolvers(&self.root) } else { Ok(network.dns.clone()) };
-        let mut targets: Vec<_> = gateway.iter().map(|address| (Layer::Gateway, *address)).collect();
-        targets.extend(network.internet.iter().map(|address| (Layer::Internet, *address)));
+        let dns = if network.dns.is_empty() {
+            network::resolvers(&self.root)
+        } else {
+            Ok(network.dns.clone())
+        };
+        let mut targets: Vec<_> = gateway
+            .iter()
+            .map(|address| (Layer::Gateway, *address))
+            .collect();
+        targets.extend(
+            network
+                .internet
+                .iter()
+                .map(|address| (Layer::Internet, *address)),
+        );
         targets.extend(dns.iter().flatten().map(|address| (Layer::Dns, *address)));
         targets.sort_unstable();
         targets.dedup();
-        let mut probes = network::all(&targets, |(layer, address)| network::probe(*layer, *address, network))?;
+        let mut probes = network::all(&targets, |(layer, address)| {
+            network::probe(*layer, *address, network)
+        })?;
         let silent = self.never_answered(&probes);
         if silent.is_some() {
             probes.retain(|probe| probe.layer != Layer::Gateway);
@@ -118,10 +149,17 @@ impl House {
         if found.is_some() && found != readings.gateway {
             (readings.gateway, readings.has_answered) = (found, false);
         }
-        readings.gateway.ok_or_else(|| Failure::new(FailureKind::Absent, "find", "the default route of this host"))
+        readings.gateway.ok_or_else(|| {
+            Failure::new(
+                FailureKind::Absent,
+                "find",
+                "the default route of this host",
+            )
+        })
     }
 
-    /// The failure if the gateway cannot be pinged, and has never accepted or refused a connection: it may ignore them.
+    /// The failure if the gateway cannot be pinged, and has never accepted or refused a connection:
+    /// it may ignore them.
     fn never_answered(&self, probes: &[Probe]) -> Option<Failure> {
         let gateway = probes.iter().find(|probe| probe.layer == Layer::Gateway)?;
         let mut readings = lock(&self.readings);
@@ -134,12 +172,21 @@ impl House {
 
     /// Probes the websites.
     pub(crate) fn probe_websites(&self, now: Timestamp) -> Result<(), Failure> {
-        let tls = Tls::new().map_err(|error| Failure::new(FailureKind::Unsupported, "set up", "TLS").because(error))?;
+        let tls = Tls::new().map_err(|error| {
+            Failure::new(FailureKind::Unsupported, "set up", "TLS").because(error)
+        })?;
         let probes = network::all(&self.config.websites, |website| {
             let website::Answer { outcome, expiry } = website::ask(website, &tls);
-            Probe { layer: Layer::Web, target: website.target(), how: "HTTP", outcome, expiry }
+            Probe {
+                layer: Layer::Web,
+                target: website.target(),
+                how: "HTTP",
+                outcome,
+                expiry,
+            }
         })?;
-        self.results.put(WEBSITES, "", now, observe::probes(&probes));
+        self.results
+            .put(WEBSITES, "", now, observe::probes(&probes));
         lock(&self.readings).websites = Some((now, probes));
         Ok(())
     }

@@ -31,9 +31,16 @@ mod tests {
     fn only_a_change_from_off_to_on_counts() {
         let mut counter = ActivationCounter::default();
         assert_eq!(counter.count(), None);
-        for (is_on, count) in
-            [(true, 0), (true, 0), (false, 0), (false, 0), (true, 1), (true, 1), (false, 1), (true, 2)]
-        {
+        for (is_on, count) in [
+            (true, 0),
+            (true, 0),
+            (false, 0),
+            (false, 0),
+            (true, 1),
+            (true, 1),
+            (false, 1),
+            (true, 2),
+        ] {
             counter.add(is_on);
             assert_eq!(counter.count(), Some(count));
         }

@@ -12,8 +12,8 @@ use crate::labels::Check;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
-    /// The name of this Kubernetes node, or `env:NAME` for an environment variable with the name. The default is taken from the
-    /// arguments or the certificate of the kubelet of MicroK8s.
+    /// The name of this Kubernetes node, or `env:NAME` for an environment variable with the name.
+    /// The default is taken from the arguments or the certificate of the kubelet of MicroK8s.
     pub node_name: Option<String>,
     /// The expected size of a memory page. Without it, the size is not checked.
     #[serde(deserialize_with = "page_size")]
@@ -60,7 +60,9 @@ impl Config {
 }
 
 /// Refuses `16KB`, which no machine has.
-fn page_size<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Size<4096, 1_048_576>>, D::Error> {
+fn page_size<'de, D: Deserializer<'de>>(
+    input: D,
+) -> Result<Option<Size<4096, 1_048_576>>, D::Error> {
     match Option::<Size<4096, 1_048_576>>::deserialize(input)? {
         Some(size) if !size.get().is_power_of_two() => Err(de::Error::custom(format!(
             "no page has {} bytes; write `page-size: {}KiB`",
@@ -106,8 +108,19 @@ mod tests {
         assert_eq!(config.node_name(&|_| None).as_deref(), Some("odrerir"));
         assert_eq!(config.page_size.map(Size::get), Some(16384));
         assert_eq!(config.ignored(), [Check::SwapOff, Check::SwapStaysOff]);
-        let times = (config.swap_interval.get(), config.interval.get(), config.stale_after.get());
-        assert_eq!(times, (Duration::from_secs(2), Duration::from_secs(300), Duration::from_secs(3600)));
+        let times = (
+            config.swap_interval.get(),
+            config.interval.get(),
+            config.stale_after.get(),
+        );
+        assert_eq!(
+            times,
+            (
+                Duration::from_secs(2),
+                Duration::from_secs(300),
+                Duration::from_secs(3600)
+            )
+        );
     }
 
     #[test]
@@ -120,9 +133,19 @@ mod tests {
 
     #[test]
     fn an_unknown_key_or_check_is_refused() {
-        let error = parse::<Config>("node", "\nnode-nam: x\n").unwrap_err().to_string();
-        assert!(error.contains("node:2") && error.contains("node-name"), "{error}");
-        let error = parse::<Config>("node", "ignore: [swap_of]\n").unwrap_err().to_string();
-        assert!(error.contains("swap_of") && error.contains("`swap_off`"), "{error}");
+        let error = parse::<Config>("node", "\nnode-nam: x\n")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("node:2") && error.contains("node-name"),
+            "{error}"
+        );
+        let error = parse::<Config>("node", "ignore: [swap_of]\n")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("swap_of") && error.contains("`swap_off`"),
+            "{error}"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`NodeExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`NodeExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -30,7 +31,8 @@ pub struct NodeExporter;
 impl Exporter for NodeExporter {
     type Config = Config;
 
-    const ABOUT: &str = "Whether a host is configured as Kubernetes needs it: swap, names, control groups.";
+    const ABOUT: &str =
+        "Whether a host is configured as Kubernetes needs it: swap, names, control groups.";
     const PORT: u16 = 19136;
     const TABLE: &[&Definition] = TABLE;
     const RULES: &str = include_str!("../../../rules/essential/node.yaml");
@@ -49,8 +51,18 @@ impl Exporter for NodeExporter {
     }
 
     /// Creates the role. It keeps no data over a restart.
-    fn build(config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-        Ok(Arc::new(Node::new(config, root, health, &secret::environment)))
+    fn build(
+        config: &Config,
+        root: &Path,
+        _state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Node::new(
+            config,
+            root,
+            health,
+            &secret::environment,
+        )))
     }
 }
 
@@ -67,7 +79,11 @@ impl Role for Node {
 
     fn polls(self: Arc<Self>) -> Vec<Poll> {
         let (interval, stale_after) = (self.config.interval.get(), self.config.stale_after.get());
-        let swap_interval = if self.is_notified() { interval } else { self.config.swap_interval.get() };
+        let swap_interval = if self.is_notified() {
+            interval
+        } else {
+            self.config.swap_interval.get()
+        };
         let round = |read: fn(&Node, Timestamp) -> Result<(), Failure>| {
             let node = Arc::clone(&self);
             move |now| read(&node, now)
@@ -83,7 +99,10 @@ impl Role for Node {
                 .deadline(DISK_DEADLINE)
                 .nudged_by(&self.device_changed),
         ];
-        polls.into_iter().map(|poll| poll.stale_after(stale_after)).collect()
+        polls
+            .into_iter()
+            .map(|poll| poll.stale_after(stale_after))
+            .collect()
     }
 
     fn explain(&self, now: Timestamp) -> String {

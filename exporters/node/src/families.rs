@@ -1,7 +1,7 @@
 //! The metrics of the node role: name, help, type, unit and labels of every metric.
 //!
-//! If a check does not apply or its source could not be read, there is no sample; it is never written as 0 or 1.
-//! `gjallarhorn_source_state{role="node"}` shows which source failed and why.
+//! If a check does not apply or its source could not be read, there is no sample; it is never
+//! written as 0 or 1. `gjallarhorn_source_state{role="node"}` shows which source failed and why.
 
 use gjallarhorn_metrics::families;
 
@@ -22,11 +22,12 @@ const BROUGHT_BY: &[&str] = &const {
 pub const UNKNOWN: &str = "unknown";
 
 families! {
-    /// 1 if the host passes the check, 0 if not. No sample if the check does not apply, is ignored in the configuration, or its
-    /// source could not be read.
+    /// 1 if the host passes the check, 0 if not. No sample if the check does not apply, is ignored
+    /// in the configuration, or its source could not be read.
     pub OK = gauge "node_conformity_ok" None [check: Check::WORDS];
-    /// Values of the checks: the kernel's hostname, the one in /etc/hostname, the name of the Kubernetes node, the size of a
-    /// memory page, and a hash of the machine-id to find cloned systems. An empty value is unknown.
+    /// Values of the checks: the kernel's hostname, the one in /etc/hostname, the name of the
+    /// Kubernetes node, the size of a memory page, and a hash of the machine-id to find cloned
+    /// systems. An empty value is unknown.
     pub INFO = gauge "node_conformity_info" None [hostname, etc_hostname, node, page_size, machine_id_hash];
     /// When the kernel started, by the clock of the host.
     pub BOOT_TIMESTAMP = gauge "node_conformity_boot_timestamp_seconds" Seconds [];
@@ -35,13 +36,13 @@ families! {
     pub SWAP_SIZE_BYTES = gauge "node_conformity_swap_size_bytes" Bytes [device, kind: Kind::WORDS];
     /// Used part of a swap device that is on.
     pub SWAP_USED_BYTES = gauge "node_conformity_swap_used_bytes" Bytes [device, kind: Kind::WORDS];
-    /// 1 for each swap device that is on, with what turned it on; `unknown` if no cause was found. No series if the causes
-    /// could not be read.
+    /// 1 for each swap device that is on, with what turned it on; `unknown` if no cause was found.
+    /// No series if the causes could not be read.
     pub SWAP_DEVICE_INFO = gauge "node_conformity_swap_device_info" None [device, kind: Kind::WORDS, by: BROUGHT_BY];
     /// How often swap was turned on since the exporter started: from no device to at least one.
     pub SWAP_ACTIVATIONS = counter "node_conformity_swap_activations_total" None [];
-    /// 1 for each cause that turns swap on at the next boot, with its configuration file and the device; the device is empty if
-    /// it is unknown.
+    /// 1 for each cause that turns swap on at the next boot, with its configuration file and the
+    /// device; the device is empty if it is unknown.
     pub SWAP_AT_BOOT = gauge "node_conformity_swap_at_boot" None [by: Restorer::WORDS, device, file];
     /// Deprecated: use `node_conformity_swap_at_boot`.
     pub SWAP_RESTORER = gauge "node_conformity_swap_restorer" None [by: Restorer::WORDS, device, file];
@@ -54,7 +55,14 @@ mod tests {
     #[test]
     fn the_table_is_good() {
         let findings = gjallarhorn_metrics::lint::tables(&[TABLE]);
-        assert!(findings.is_empty(), "{}", findings.iter().map(|finding| format!("{finding}\n")).collect::<String>());
+        assert!(
+            findings.is_empty(),
+            "{}",
+            findings
+                .iter()
+                .map(|finding| format!("{finding}\n"))
+                .collect::<String>()
+        );
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! What the polls of the node role read, and the data that they share.
 //!
-//! The list of swap devices is read at each scrape, and whenever the kernel reports that it has changed, so that swap between
-//! two scrapes is noticed. For a recording it is read every second. Three polls read everything else: files of the kernel
-//! cannot block, files on a disk can.
+//! The list of swap devices is read at each scrape, and whenever the kernel reports that it has
+//! changed, so that swap between two scrapes is noticed. For a recording it is read every second.
+//! Three polls read everything else: files of the kernel cannot block, files on a disk can.
 
 use std::path::Path;
 use std::sync::{Mutex, OnceLock};
@@ -54,8 +54,8 @@ pub struct Node {
     ignored: Vec<Check>,
     /// The last readings, because most checks compare values of several sources.
     readings: Mutex<Readings>,
-    /// Locked while the list of swap devices is read and stored. Otherwise an older reading could replace a newer one, and swap
-    /// would seem to have been turned on again.
+    /// Locked while the list of swap devices is read and stored. Otherwise an older reading could
+    /// replace a newer one, and swap would seem to have been turned on again.
     reading_swaps: Mutex<()>,
     /// Starts a round of the poll of the swap devices when the list has changed.
     pub(crate) swaps_changed: Nudge,
@@ -67,7 +67,12 @@ pub struct Node {
 
 impl Node {
     /// The role for the machine below `root`.
-    pub(crate) fn new(config: &Config, root: &Path, health: &Health, environment: Environment<'_>) -> Node {
+    pub(crate) fn new(
+        config: &Config,
+        root: &Path,
+        health: &Health,
+        environment: Environment<'_>,
+    ) -> Node {
         Node {
             config: config.clone(),
             root: Root::new(root),
@@ -82,13 +87,17 @@ impl Node {
         }
     }
 
-    /// Starts to wait for changes of the list of swap devices. Returns whether the kernel reports them.
+    /// Starts to wait for changes of the list of swap devices. Returns whether the kernel reports
+    /// them.
     pub(crate) fn is_notified(&self) -> bool {
         match SwapMonitor::start(&self.root, &self.swaps_changed) {
             Ok(Some(swap_monitor)) => self.swap_monitor.set(swap_monitor).is_ok(),
             Ok(None) => false,
             Err(failure) => {
-                tracing::warn!(error = chain(&failure), "cannot watch /proc/swaps, polling instead");
+                tracing::warn!(
+                    error = chain(&failure),
+                    "cannot watch /proc/swaps, polling instead"
+                );
                 false
             }
         }
@@ -98,7 +107,11 @@ impl Node {
     pub(crate) fn scrape(&self, now: Timestamp) -> Result<(), Failure> {
         let outcome = self.read_swaps(now);
         let readings = self.readings(now);
-        let samples = observe::swap(&readings.seen(None), readings.activations.count(), &self.ignored);
+        let samples = observe::swap(
+            &readings.seen(None),
+            readings.activations.count(),
+            &self.ignored,
+        );
         self.results.put(SWAPS, "", now, samples);
         self.put_host(now);
         outcome
@@ -117,7 +130,9 @@ impl Node {
         }
         let first = swaps.problems.first().cloned();
         readings.swaps = Some(Reading::new(now, swaps));
-        first.map_or(Ok(()), |problem| Err(kernel::malformed("proc/swaps", problem)))
+        first.map_or(Ok(()), |problem| {
+            Err(kernel::malformed("proc/swaps", problem))
+        })
     }
 
     /// Reads the properties of the kernel.
@@ -155,21 +170,34 @@ impl Node {
     /// Finds out what turns swap on at boot.
     pub(crate) fn find_restorers(&self, now: Timestamp) -> Result<(), Failure> {
         let findings = restorers::find(&self.root);
-        let parts: Vec<_> = findings.iter().map(|one| (one.by.word(), one.causes.as_ref().err())).collect();
+        let parts: Vec<_> = findings
+            .iter()
+            .map(|one| (one.by.word(), one.causes.as_ref().err()))
+            .collect();
         let outcome = self.results.report_parts(RESTORERS, now, &parts);
-        let found = findings.iter().filter_map(|finding| finding.causes.as_ref().ok()).flatten().cloned().collect();
-        let causes = Causes { found, complete: outcome.is_ok() };
+        let found = findings
+            .iter()
+            .filter_map(|finding| finding.causes.as_ref().ok())
+            .flatten()
+            .cloned()
+            .collect();
+        let causes = Causes {
+            found,
+            complete: outcome.is_ok(),
+        };
         lock(&self.readings).restorers = Some(Reading::new(now, Restorers { findings, causes }));
         self.put_host(now);
         outcome
     }
 
-    /// Puts the samples that need readings of several sources. Their time is that of the oldest reading.
+    /// Puts the samples that need readings of several sources. Their time is that of the oldest
+    /// reading.
     fn put_host(&self, now: Timestamp) {
         let readings = self.readings(now);
         let page_size = self.config.page_size.map(|size| size.get());
         let samples = observe::host(&readings.seen(page_size), &self.ignored);
-        self.results.put(KERNEL, "", readings.oldest().unwrap_or(now), samples);
+        self.results
+            .put(KERNEL, "", readings.oldest().unwrap_or(now), samples);
     }
 
     /// The last reading of each source, if it is not too old at `now`.
@@ -180,6 +208,12 @@ impl Node {
 
 /// Whether two lists have the same devices, whatever their usage.
 fn are_the_same(one: &Swaps, other: &Swaps) -> bool {
-    let paths = |swaps: &Swaps| swaps.devices.iter().map(|device| device.path.clone()).collect::<Vec<_>>();
+    let paths = |swaps: &Swaps| {
+        swaps
+            .devices
+            .iter()
+            .map(|device| device.path.clone())
+            .collect::<Vec<_>>()
+    };
     paths(one) == paths(other)
 }

@@ -45,10 +45,13 @@ impl Activates {
     }
 }
 
-/// The cause of a device: one that names it, otherwise one for devices of its kind. If several match, the first in the order of
-/// [`Restorer`].
+/// The cause of a device: one that names it, otherwise one for devices of its kind. If several
+/// match, the first in the order of [`Restorer`].
 #[must_use]
-pub fn activated_by<'c>(device: &Device, causes: impl Iterator<Item = &'c Cause>) -> Option<Restorer> {
+pub fn activated_by<'c>(
+    device: &Device,
+    causes: impl Iterator<Item = &'c Cause>,
+) -> Option<Restorer> {
     let fitting = causes.filter_map(|cause| Some((cause.activates.distance(device)?, cause.by)));
     fitting.min().map(|(_, by)| by)
 }
@@ -58,11 +61,21 @@ mod tests {
     use super::*;
 
     fn device(path: &str, kind: Kind) -> Device {
-        Device { path: path.into(), kind, size: 1, used: 0, deleted: false }
+        Device {
+            path: path.into(),
+            kind,
+            size: 1,
+            used: 0,
+            deleted: false,
+        }
     }
 
     fn cause(by: Restorer, activates: Activates) -> Cause {
-        Cause { by, activates, file: "/etc/x".into() }
+        Cause {
+            by,
+            activates,
+            file: "/etc/x".into(),
+        }
     }
 
     #[test]
@@ -70,7 +83,10 @@ mod tests {
         let causes = [
             cause(Restorer::Service, Activates::Anything),
             cause(Restorer::ZramTools, Activates::Some(Kind::Zram)),
-            cause(Restorer::ZramGenerator, Activates::Device("/dev/zram1".into())),
+            cause(
+                Restorer::ZramGenerator,
+                Activates::Device("/dev/zram1".into()),
+            ),
             cause(Restorer::RpiSwap, Activates::Device("/dev/zram0".into())),
             cause(Restorer::Fstab, Activates::Device("/dev/zram0".into())),
         ];
@@ -79,6 +95,9 @@ mod tests {
         assert_eq!(by("/dev/zram1", Kind::Zram), Some(Restorer::ZramGenerator));
         assert_eq!(by("/dev/zram2", Kind::Zram), Some(Restorer::ZramTools));
         assert_eq!(by("/swap.img", Kind::File), Some(Restorer::Service));
-        assert_eq!(activated_by(&device("/swap.img", Kind::File), causes[1..].iter()), None);
+        assert_eq!(
+            activated_by(&device("/swap.img", Kind::File), causes[1..].iter()),
+            None
+        );
     }
 }

@@ -11,13 +11,18 @@ pub(crate) struct Machine {
 }
 
 impl Machine {
-    /// A machine with these files, and with `/usr/lib` and `/etc`. A content that starts with `-> ` is a link.
+    /// A machine with these files, and with `/usr/lib` and `/etc`. A content that starts with `-> `
+    /// is a link.
     pub(crate) fn with(files: &[(&str, &str)]) -> Machine {
-        let machine = Machine { folder: tempfile::tempdir().unwrap() };
+        let machine = Machine {
+            folder: tempfile::tempdir().unwrap(),
+        };
         for folder in ["etc", "usr/lib/systemd", "run/systemd"] {
             fs::create_dir_all(machine.path().join(folder)).unwrap();
         }
-        files.iter().for_each(|(path, content)| machine.put(path, content));
+        files
+            .iter()
+            .for_each(|(path, content)| machine.put(path, content));
         machine
     }
 
@@ -39,13 +44,22 @@ impl Machine {
 
 /// The root of a recorded machine.
 pub(crate) fn recorded(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("fixtures")
+        .join(name)
 }
 
 /// A certificate with this common name.
 pub(crate) fn certificate(name: &str) -> String {
     let mut params = rcgen::CertificateParams::default();
-    params.distinguished_name.push(rcgen::DnType::CommonName, name);
-    params.distinguished_name.push(rcgen::DnType::OrganizationName, "system:nodes");
-    params.self_signed(&rcgen::KeyPair::generate().unwrap()).unwrap().pem()
+    params
+        .distinguished_name
+        .push(rcgen::DnType::CommonName, name);
+    params
+        .distinguished_name
+        .push(rcgen::DnType::OrganizationName, "system:nodes");
+    params
+        .self_signed(&rcgen::KeyPair::generate().unwrap())
+        .unwrap()
+        .pem()
 }

@@ -7,19 +7,25 @@ use crate::parse::answer::Device;
 /// The device to give access to, of those in `folder` (`/dev`); `None` if the kernel has none.
 #[must_use]
 pub fn device(folder: &Path) -> Option<Device> {
-    [Device::Gencmd, Device::Vcio].into_iter().find(|device| folder.join(device.name()).exists())
+    [Device::Gencmd, Device::Vcio]
+        .into_iter()
+        .find(|device| folder.join(device.name()).exists())
 }
 
 /// The rule of udev that gives a device to the group video.
 #[must_use]
 pub fn udev_rule(device: Device) -> String {
-    format!("KERNEL==\"{}\", GROUP=\"video\", MODE=\"0660\"", device.name())
+    format!(
+        "KERNEL==\"{}\", GROUP=\"video\", MODE=\"0660\"",
+        device.name()
+    )
 }
 
 /// What a person should know before that.
 #[must_use]
 pub fn warning(device: Device) -> Option<&'static str> {
-    (device == Device::Vcio).then_some("Whoever may open this device can also change the firmware's settings.")
+    (device == Device::Vcio)
+        .then_some("Whoever may open this device can also change the firmware's settings.")
 }
 
 /// How to give access to a device, for `explain`.
@@ -35,5 +41,9 @@ pub(crate) fn advice(device: Device) -> String {
         ),
         "a pod `privileged` or a device plugin.".to_owned(),
     ];
-    lines.into_iter().chain(warning(device).map(str::to_owned)).collect::<Vec<_>>().join("\n    ")
+    lines
+        .into_iter()
+        .chain(warning(device).map(str::to_owned))
+        .collect::<Vec<_>>()
+        .join("\n    ")
 }

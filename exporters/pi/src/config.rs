@@ -10,8 +10,8 @@ use serde::Deserialize;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
-    /// How often the sampler reads the under-voltage alarm, the throttle bits and the temperature. The kernel keeps the
-    /// alarm set for two seconds.
+    /// How often the sampler reads the under-voltage alarm, the throttle bits and the temperature.
+    /// The kernel keeps the alarm set for two seconds.
     pub interval: Span<1, 10>,
     /// How often the other sources are read: clocks, voltages, fans.
     pub slow_interval: Span<5, 300>,
@@ -19,8 +19,8 @@ pub struct Config {
     pub deadline: Span<1, 30>,
     /// Older readings are left out of `/metrics`.
     pub stale_after: Span<10, 3600>,
-    /// The folder of the firmware's devices, `dev` below the root by default. In a pod it can be the pod's own `/dev` while
-    /// the root is where the host's `/sys` is mounted.
+    /// The folder of the firmware's devices, `dev` below the root by default. In a pod it can be
+    /// the pod's own `/dev` while the root is where the host's `/sys` is mounted.
     pub devices: Option<PathBuf>,
 }
 
@@ -58,17 +58,27 @@ mod tests {
 
     #[test]
     fn everything_can_be_set() {
-        let text = "interval: 2s\nslow-interval: 1m\ndeadline: 5s\nstale-after: 10m\ndevices: /dev\n";
+        let text =
+            "interval: 2s\nslow-interval: 1m\ndeadline: 5s\nstale-after: 10m\ndevices: /dev\n";
         let config: Config = parse("pi", text).unwrap();
-        let times =
-            [config.interval.get(), config.slow_interval.get(), config.deadline.get(), config.stale_after.get()];
+        let times = [
+            config.interval.get(),
+            config.slow_interval.get(),
+            config.deadline.get(),
+            config.stale_after.get(),
+        ];
         assert_eq!(times, [2, 60, 5, 600].map(Duration::from_secs));
         assert_eq!(config.devices, Some(PathBuf::from("/dev")));
     }
 
     #[test]
     fn an_unknown_key_is_refused() {
-        let error = parse::<Config>("pi", "\nstale-afer: 5m\n").unwrap_err().to_string();
-        assert!(error.contains("pi:2") && error.contains("stale-after"), "{error}");
+        let error = parse::<Config>("pi", "\nstale-afer: 5m\n")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("pi:2") && error.contains("stale-after"),
+            "{error}"
+        );
     }
 }

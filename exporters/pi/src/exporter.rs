@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`PiExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`PiExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -16,8 +17,8 @@ use crate::explain;
 pub use crate::families::TABLE;
 use crate::polls::{self, Cooling, FirmwarePoll, HOURLY, MINUTELY, Sampler};
 use crate::role::{
-    BOARD, BOOTLOADER, CPUFREQ, DEVICETREE, FAN, FIRMWARE, GENCMD, HWMON_VOLT, PMIC, PSU, Pi, RTC, SAMPLER, SENSORS,
-    TAG, THERMAL,
+    BOARD, BOOTLOADER, CPUFREQ, DEVICETREE, FAN, FIRMWARE, GENCMD, HWMON_VOLT, PMIC, PSU, Pi, RTC,
+    SAMPLER, SENSORS, TAG, THERMAL,
 };
 use crate::source::devices;
 use crate::source::firmware::Mailbox;
@@ -26,7 +27,8 @@ use crate::source::machine::Machine;
 /// The verb with which the program runs the child process.
 const CHILD_VERB: &str = "pi-child";
 
-/// A poll of the firmware can take this many deadlines: one to wait for another poll, and two for its own exchanges.
+/// A poll of the firmware can take this many deadlines: one to wait for another poll, and two for
+/// its own exchanges.
 const DEADLINES: u32 = 3;
 
 /// The role `pi`, for the list of roles.
@@ -58,8 +60,18 @@ impl Exporter for PiExporter {
     ///
     /// # Errors
     /// The child process cannot be started.
-    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-        Ok(Arc::new(Pi::new(config, root, health, Box::new(start_child(config, root, state)?))))
+    fn build(
+        config: &Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Pi::new(
+            config,
+            root,
+            health,
+            Box::new(start_child(config, root, state)?),
+        )))
     }
 
     fn rights(_config: &Config, root: &Path) -> Vec<Right> {
@@ -111,8 +123,14 @@ impl Role for Pi {
             Poll::every(MINUTELY, RTC, round(polls::rtc)),
             Poll::every(slow, SENSORS, round(polls::sensors)),
         ];
-        let (deadline, stale_after) = (self.config.deadline.get() * DEADLINES, self.config.stale_after.get());
-        polls.into_iter().map(|poll| poll.deadline(deadline).stale_after(stale_after)).collect()
+        let (deadline, stale_after) = (
+            self.config.deadline.get() * DEADLINES,
+            self.config.stale_after.get(),
+        );
+        polls
+            .into_iter()
+            .map(|poll| poll.deadline(deadline).stale_after(stale_after))
+            .collect()
     }
 
     fn explain(&self, now: Timestamp) -> String {

@@ -3,7 +3,8 @@
 //! - [`families`]: the table of all its metrics. Start here.
 //! - [`parse`]: parses the answers of the firmware, files of sysfs and the device tree; pure.
 //! - [`observe`]: makes samples from the values, and counts events between two scrapes; pure.
-//! - [`source`]: reads files, and asks the firmware through a child process, so that only the child can hang.
+//! - [`source`]: reads files, and asks the firmware through a child process, so that only the child
+//!   can hang.
 //! - [`polls`]: the sampler that runs once a second, and the slower polls, each on its own thread.
 //! - [`role`]: the data that the polls share.
 //! - [`exporter`]: the interface of the role for the program, with the list of polls.

@@ -1,5 +1,5 @@
-//! Makes samples from the values that were read; pure. An unknown value has no sample. Each source has its own snapshot, so
-//! that a failed source affects no other.
+//! Makes samples from the values that were read; pure. An unknown value has no sample. Each source
+//! has its own snapshot, so that a failed source affects no other.
 //!
 //! - [`counters`]: events and times that the sampler counts between two scrapes.
 //! - [`stall`]: detects a fan that stands still.
@@ -52,8 +52,16 @@ fn push_counters(counters: &Counters, out: &mut SnapshotBuilder) {
     for condition in Condition::ALL {
         let counted = counters.of(condition);
         out.push(&f::THROTTLE_EVENTS, [condition.word()], counted.events);
-        out.push(&f::THROTTLE_ACTIVE_SECONDS, [condition.word()], counted.active);
-        out.push_some(&f::THROTTLE_LAST_EVENT, [condition.word()], counted.last_event);
+        out.push(
+            &f::THROTTLE_ACTIVE_SECONDS,
+            [condition.word()],
+            counted.active,
+        );
+        out.push_some(
+            &f::THROTTLE_LAST_EVENT,
+            [condition.word()],
+            counted.last_event,
+        );
     }
     out.push(&f::SAMPLES, [], counters.samples);
     out.push(&f::LATE, [], counters.late);
@@ -63,7 +71,11 @@ fn push_counters(counters: &Counters, out: &mut SnapshotBuilder) {
         out.push_histogram(
             &f::TEMPERATURE_SAMPLED,
             [],
-            &Cumulative { buckets: &buckets, sum: temperatures.sum, count: temperatures.count },
+            &Cumulative {
+                buckets: &buckets,
+                sum: temperatures.sum,
+                count: temperatures.count,
+            },
         );
     }
 }
@@ -71,9 +83,15 @@ fn push_counters(counters: &Counters, out: &mut SnapshotBuilder) {
 fn push_sample(live: &Live<'_>, sample: &Sample, out: &mut SnapshotBuilder) {
     // Without a detector the values are always 0, which would look like a good supply.
     let no_detector = live.detector == Some(false);
-    let detected = Condition::ALL.into_iter().filter(|one| !(no_detector && *one == Condition::UnderVoltage));
+    let detected = Condition::ALL
+        .into_iter()
+        .filter(|one| !(no_detector && *one == Condition::UnderVoltage));
     for condition in detected {
-        out.push_some(&f::THROTTLE_ACTIVE, [condition.word()], sample.is_active(condition));
+        out.push_some(
+            &f::THROTTLE_ACTIVE,
+            [condition.word()],
+            sample.is_active(condition),
+        );
         let since = sample.since_boot().map(|bits| bits.since(condition));
         out.push_some(&f::THROTTLE_OCCURRED, [condition.word()], since);
     }
@@ -82,7 +100,8 @@ fn push_sample(live: &Live<'_>, sample: &Sample, out: &mut SnapshotBuilder) {
     out.push_some(&f::TEMPERATURE, ["soc_kernel"], sample.celsius);
 }
 
-/// The firmware starts to reduce the CPU's clock this far below the hard limit, °C (documentation, frequency-management).
+/// The firmware starts to reduce the CPU's clock this far below the hard limit, °C (documentation,
+/// frequency-management).
 const THROTTLE_RANGE: f64 = 5.0;
 
 /// Clocks, voltages and limits from the firmware. Unknown values are left out.
@@ -125,9 +144,21 @@ pub fn firmware(values: &FirmwareValues) -> Snapshot {
     out.push_some(&f::TEMPERATURE, ["soc"], values.celsius);
     out.push_some(&f::CLOCK_MAX, ["arm"], settings.arm_max);
     out.push_some(&f::FIRMWARE_BUILD, [], settings.built);
-    out.push_some(&f::TEMPERATURE_LIMIT, ["soc", "throttle_hard"], settings.hard);
-    out.push_some(&f::TEMPERATURE_LIMIT, ["soc", "throttle_start"], settings.hard.map(|hard| hard - THROTTLE_RANGE));
-    out.push_some(&f::TEMPERATURE_LIMIT, ["soc", "soft"], settings.soft.filter(|soft| *soft > 0.0));
+    out.push_some(
+        &f::TEMPERATURE_LIMIT,
+        ["soc", "throttle_hard"],
+        settings.hard,
+    );
+    out.push_some(
+        &f::TEMPERATURE_LIMIT,
+        ["soc", "throttle_start"],
+        settings.hard.map(|hard| hard - THROTTLE_RANGE),
+    );
+    out.push_some(
+        &f::TEMPERATURE_LIMIT,
+        ["soc", "soft"],
+        settings.soft.filter(|soft| *soft > 0.0),
+    );
     out.finish()
 }
 
@@ -205,7 +236,11 @@ pub fn cooling(cooling: &Cooling) -> Snapshot {
         out.push_some(&f::COOLING_STATE_MAX, [name], *highest);
     }
     out.push_some(&f::FAN_EXPECTED, [], cooling.expected);
-    out.push_some(&f::TEMPERATURE_LIMIT, ["soc_kernel", "critical"], cooling.critical);
+    out.push_some(
+        &f::TEMPERATURE_LIMIT,
+        ["soc_kernel", "critical"],
+        cooling.critical,
+    );
     out.finish()
 }
 
@@ -226,7 +261,11 @@ pub fn sensors(sensors: &[Sensor]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for sensor in sensors {
         out.push_some(&f::TEMPERATURE, [&sensor.name], sensor.celsius);
-        out.push_some(&f::TEMPERATURE_LIMIT, [&sensor.name, "critical"], sensor.critical);
+        out.push_some(
+            &f::TEMPERATURE_LIMIT,
+            [&sensor.name, "critical"],
+            sensor.critical,
+        );
     }
     out.finish()
 }
@@ -265,20 +304,43 @@ pub fn tree(tree: &Tree) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     board(&tree.board, &tree.kernel, &mut out);
     out.push_some(&f::BOOTLOADER_BUILD, [], tree.bootloader);
-    out.push_some(&f::PSU_AMPERES, [], tree.psu.map(|milliamperes| f64::from(milliamperes) / 1000.0));
+    out.push_some(
+        &f::PSU_AMPERES,
+        [],
+        tree.psu
+            .map(|milliamperes| f64::from(milliamperes) / 1000.0),
+    );
     out.push_some(&f::USB_FULL, [], tree.usb_full);
     out.push_some(&f::USB_OVER, [], tree.usb_over);
     for (bit, cause) in f::RESETS.iter().enumerate() {
-        out.push_some(&f::RESET_CAUSE, [cause], tree.reset.map(|causes| causes >> bit & 1 == 1));
+        out.push_some(
+            &f::RESET_CAUSE,
+            [cause],
+            tree.reset.map(|causes| causes >> bit & 1 == 1),
+        );
     }
     out.finish()
 }
 
 fn board(board: &Board, kernel: &str, out: &mut SnapshotBuilder) {
     if board.is_pi() {
-        let revision = board.revision.map(|code| format!("{code:x}")).unwrap_or_default();
+        let revision = board
+            .revision
+            .map(|code| format!("{code:x}"))
+            .unwrap_or_default();
         let memory = board.memory();
-        out.push(&f::BOARD_INFO, [&board.model, &board.board, &revision, &board.soc, &memory, kernel], 1_u64);
+        out.push(
+            &f::BOARD_INFO,
+            [
+                &board.model,
+                &board.board,
+                &revision,
+                &board.soc,
+                &memory,
+                kernel,
+            ],
+            1_u64,
+        );
     }
     out.push_some(&f::DETECTOR, [], board.detects_undervoltage());
 }

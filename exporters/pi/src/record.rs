@@ -1,5 +1,5 @@
-//! Records what the role reads: sensors, some properties of the device tree, and the answers of the firmware. The board's serial number
-//! and its MAC address are not among them.
+//! Records what the role reads: sensors, some properties of the device tree, and the answers of the
+//! firmware. The board's serial number and its MAC address are not among them.
 
 use std::fs;
 use std::path::Path;
@@ -39,17 +39,42 @@ const PROPERTIES: [&str; 10] = [
 const CLASSES: [(&str, &[&str]); 3] = [
     (
         "sys/class/thermal",
-        &["type", "temp", "cur_state", "max_state", "trip_point__type", "trip_point__temp", "trip_point__hyst"],
+        &[
+            "type",
+            "temp",
+            "cur_state",
+            "max_state",
+            "trip_point__type",
+            "trip_point__temp",
+            "trip_point__hyst",
+        ],
     ),
     ("sys/class/rtc", &["battery_voltage", "charging_voltage"]),
-    ("sys/class/hwmon", &["name", "in_lcrit_alarm", "fan_input", "pwm", "temp_input", "temp_label", "temp_crit"]),
+    (
+        "sys/class/hwmon",
+        &[
+            "name",
+            "in_lcrit_alarm",
+            "fan_input",
+            "pwm",
+            "temp_input",
+            "temp_label",
+            "temp_crit",
+        ],
+    ),
 ];
 
-/// Records the machine below `root`, if it is a Raspberry Pi. `state` is the folder for the lock of the child process. Blocks.
+/// Records the machine below `root`, if it is a Raspberry Pi. `state` is the folder for the lock of
+/// the child process. Blocks.
 ///
 /// # Errors
 /// `absent` if it is not a Raspberry Pi; the child process cannot be started.
-pub fn record(config: &Config, root: &Path, state: &Path, recording: &Recording) -> Result<(), Failure> {
+pub fn record(
+    config: &Config,
+    root: &Path,
+    state: &Path,
+    recording: &Recording,
+) -> Result<(), Failure> {
     let machine = Machine::new(root);
     machine.identify()?;
     for name in PROPERTIES {
@@ -57,23 +82,36 @@ pub fn record(config: &Config, root: &Path, state: &Path, recording: &Recording)
             recording.file(format!("proc/device-tree/{name}"), value);
         }
     }
-    FILES.iter().for_each(|path| recording.copy(root, path, LIMIT));
+    FILES
+        .iter()
+        .for_each(|path| recording.copy(root, path, LIMIT));
     if fs::symlink_metadata(machine.at(CPU_CLOCK)).is_ok() {
         recording.add(CPU_CLOCK, Entry::Folder);
     }
-    firmware(&mut start_child(config, root, state)?, config, &config.devices(root), recording);
+    firmware(
+        &mut start_child(config, root, state)?,
+        config,
+        &config.devices(root),
+        recording,
+    );
     // Last, because the sensor of a disk may hang.
-    CLASSES.iter().for_each(|(class, files)| devices(root, class, files, recording));
+    CLASSES
+        .iter()
+        .for_each(|(class, files)| devices(root, class, files, recording));
     Ok(())
 }
 
 fn devices(root: &Path, class: &str, files: &[&str], recording: &Recording) {
     let list = |folder: &str| {
         let names = recording.value(bounded::list(&root.join(folder), LIMIT));
-        names.inspect(|_| recording.add(folder, Entry::Folder)).unwrap_or_default()
+        names
+            .inspect(|_| recording.add(folder, Entry::Folder))
+            .unwrap_or_default()
     };
     for folder in list(class).iter().map(|device| format!("{class}/{device}")) {
-        let is_wanted = |name: &&String| files.contains(&name.replace(|one: char| one.is_ascii_digit(), "").as_str());
+        let is_wanted = |name: &&String| {
+            files.contains(&name.replace(|one: char| one.is_ascii_digit(), "").as_str())
+        };
         list(&folder)
             .iter()
             .filter(is_wanted)
@@ -81,15 +119,25 @@ fn devices(root: &Path, class: &str, files: &[&str], recording: &Recording) {
         // The temperature of a disk is named after the end of this link.
         let link = format!("{folder}/device");
         let target = fs::read_link(root.join(&link)).unwrap_or_default();
-        if let Some(name) = target.file_name().filter(|name| name.as_encoded_bytes().starts_with(b"nvme")) {
+        if let Some(name) = target
+            .file_name()
+            .filter(|name| name.as_encoded_bytes().starts_with(b"nvme"))
+        {
             recording.add(link, Entry::Link(name.into()));
         }
     }
 }
 
 /// Asks every question once.
-fn firmware(mailbox: &mut impl AskFirmware, config: &Config, devices: &Path, recording: &Recording) {
-    let present = [Device::Gencmd, Device::Vcio].into_iter().filter(|device| devices.join(device.name()).exists());
+fn firmware(
+    mailbox: &mut impl AskFirmware,
+    config: &Config,
+    devices: &Path,
+    recording: &Recording,
+) {
+    let present = [Device::Gencmd, Device::Vcio]
+        .into_iter()
+        .filter(|device| devices.join(device.name()).exists());
     let present: Vec<Device> = present.collect();
     let file = |device: Device, name: &str, content: Vec<u8>| {
         if present.contains(&device) {
@@ -97,9 +145,15 @@ fn firmware(mailbox: &mut impl AskFirmware, config: &Config, devices: &Path, rec
         }
     };
     for question in question::ALL {
-        let answer = recording.value(mailbox.exchange(&[question], config.deadline.get())).into_iter().flatten().next();
+        let answer = recording
+            .value(mailbox.exchange(&[question], config.deadline.get()))
+            .into_iter()
+            .flatten()
+            .next();
         let Some(Answer { device, outcome }) = answer else {
-            present.iter().for_each(|device| file(*device, &question.name(), errno(Errno::ETIMEDOUT as i32)));
+            present
+                .iter()
+                .for_each(|device| file(*device, &question.name(), errno(Errno::ETIMEDOUT as i32)));
             continue;
         };
         if matches!(question, Question::Text(_)) && device == Device::Vcio {

@@ -1,7 +1,8 @@
 //! The sources of the pi role, and the data that its polls share.
 //!
-//! The sampler reads a few values once a second and counts events between two scrapes. A scrape shows its last values and its
-//! counters. Everything else is read more slowly. Each source that can hang has its own poll.
+//! The sampler reads a few values once a second and counts events between two scrapes. A scrape
+//! shows its last values and its counters. Everything else is read more slowly. Each source that
+//! can hang has its own poll.
 
 use std::path::Path;
 use std::sync::Mutex;
@@ -76,7 +77,12 @@ struct Sampled {
 
 impl Pi {
     /// The role for the machine below `root`. Searches for a board, which can block.
-    pub(crate) fn new(config: &Config, root: &Path, health: &Health, firmware: Box<dyn AskFirmware>) -> Pi {
+    pub(crate) fn new(
+        config: &Config,
+        root: &Path,
+        health: &Health,
+        firmware: Box<dyn AskFirmware>,
+    ) -> Pi {
         let pi = Pi {
             config: config.clone(),
             machine: Machine::new(root),
@@ -109,7 +115,11 @@ impl Pi {
     /// # Errors
     /// `absent` if this is not a Raspberry Pi.
     pub(crate) fn check_board(&self) -> Result<(), Failure> {
-        if self.board().is_some() || self.find_board() { Ok(()) } else { Err(no_board()) }
+        if self.board().is_some() || self.find_board() {
+            Ok(())
+        } else {
+            Err(no_board())
+        }
     }
 
     /// Searches for a board. Returns whether there is one.
@@ -133,14 +143,19 @@ impl Pi {
     /// Counts and stores the sampler's values.
     pub(crate) fn add_sample(&self, sample: Sample, now: Timestamp) {
         let mut sampled = lock(&self.sampled);
-        sampled.counters.add(&sample, now, self.config.interval.get());
+        sampled
+            .counters
+            .add(&sample, now, self.config.interval.get());
         sampled.last = Some((now, sample));
     }
 
     /// The sampler's last values, if they are recent.
     pub(crate) fn last_sample(&self, now: Timestamp) -> Option<Sample> {
         let limit = self.config.interval.get() * MAX_SAMPLE_AGE;
-        lock(&self.sampled).last.filter(|(taken, _)| now.since(*taken) < limit).map(|(_, sample)| sample)
+        lock(&self.sampled)
+            .last
+            .filter(|(taken, _)| now.since(*taken) < limit)
+            .map(|(_, sample)| sample)
     }
 
     /// The sampler's counters.

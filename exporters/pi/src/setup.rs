@@ -1,5 +1,6 @@
-//! The role's part of `setup`: the device of the firmware. Ubuntu gives it only to root, and so does Raspberry Pi OS with some kernels.
-//! A rule of udev then gives it to the group video, which the service is in.
+//! The role's part of `setup`: the device of the firmware. Ubuntu gives it only to root, and so
+//! does Raspberry Pi OS with some kernels. A rule of udev then gives it to the group video, which
+//! the service is in.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
@@ -19,16 +20,29 @@ const RELOAD: &str = "udevadm control --reload";
 pub(crate) fn rights(root: &Path) -> Vec<Right> {
     let is_needed = access::device(&root.join("dev")) == Some(Device::Vcio);
     let why = "this kernel has no other device to ask the Pi's firmware";
-    is_needed.then(|| Right::new("DeviceAllow=/dev/vcio r", why)).into_iter().collect()
+    is_needed
+        .then(|| Right::new("DeviceAllow=/dev/vcio r", why))
+        .into_iter()
+        .collect()
 }
 
-/// Writes the rule if the service needs one and it is not in effect, and deletes it if it is no longer needed.
+/// Writes the rule if the service needs one and it is not in effect, and deletes it if it is no
+/// longer needed.
 pub(crate) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
     let root = setup.root;
-    let Some(device) = access::device(&root.join("dev")).filter(|_| !setup.is_undo) else { return remove(setup) };
-    let (path, text) = (root.join(RULE), format!("{HEAD}{}\n", access::udev_rule(device)));
+    let Some(device) = access::device(&root.join("dev")).filter(|_| !setup.is_undo) else {
+        return remove(setup);
+    };
+    let (path, text) = (
+        root.join(RULE),
+        format!("{HEAD}{}\n", access::udev_rule(device)),
+    );
     if is_open(root, &root.join("dev").join(device.name())) {
-        return if current(&path)?.as_ref() == Some(&text) { Ok(Vec::new()) } else { remove(setup) };
+        return if current(&path)?.as_ref() == Some(&text) {
+            Ok(Vec::new())
+        } else {
+            remove(setup)
+        };
     }
     setup.print(&format!(
         "\nThe service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} The device gets a udev rule.\n",
@@ -36,7 +50,11 @@ pub(crate) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
         access::warning(device).map(|warning| format!(" {warning}")).unwrap_or_default(),
     ))?;
     let trigger = format!("udevadm trigger --settle --name-match={}", device.name());
-    Ok(vec![Step::Write(path, text), Step::run(RELOAD), Step::run(trigger)])
+    Ok(vec![
+        Step::Write(path, text),
+        Step::run(RELOAD),
+        Step::run(trigger),
+    ])
 }
 
 /// Deletes the rule, if there is one.
@@ -45,14 +63,23 @@ fn remove(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
     if current(&path)?.is_none() {
         return Ok(Vec::new());
     }
-    let about = format!("{} will be deleted. The device keeps its group until the next boot.\n", path.display());
-    setup.print(&if setup.is_undo { about + "\n" } else { format!("\n{about}") })?;
+    let about = format!(
+        "{} will be deleted. The device keeps its group until the next boot.\n",
+        path.display()
+    );
+    setup.print(&if setup.is_undo {
+        about + "\n"
+    } else {
+        format!("\n{about}")
+    })?;
     Ok(vec![Step::Delete(path), Step::run(RELOAD)])
 }
 
 /// Whether the group video may read the device.
 fn is_open(root: &Path, device: &Path) -> bool {
-    let Ok(found) = fs::metadata(device) else { return false };
+    let Ok(found) = fs::metadata(device) else {
+        return false;
+    };
     if found.is_dir() {
         // A recording.
         return !device.join("open").exists();
@@ -75,7 +102,9 @@ mod tests {
     /// Creates a device, of the group video or of another one.
     fn device(root: &Path, name: &str, mode: u32, is_video: bool) {
         let path = root.join("dev").join(name);
-        ["dev", "etc"].iter().for_each(|folder| fs::create_dir_all(root.join(folder)).unwrap());
+        ["dev", "etc"]
+            .iter()
+            .for_each(|folder| fs::create_dir_all(root.join(folder)).unwrap());
         fs::write(&path, "").unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(mode)).unwrap();
         let group = fs::metadata(&path).unwrap().gid() + u32::from(!is_video);
@@ -85,8 +114,15 @@ mod tests {
     /// The calls of `udevadm` after the change has been made.
     fn set_up(root: &Path) -> Vec<String> {
         let steps = with_setup(root, "", steps).0.unwrap();
-        steps.iter().filter(|step| step.command().is_none()).for_each(|step| step.apply().unwrap());
-        steps.iter().filter_map(Step::command).map(str::to_owned).collect()
+        steps
+            .iter()
+            .filter(|step| step.command().is_none())
+            .for_each(|step| step.apply().unwrap());
+        steps
+            .iter()
+            .filter_map(Step::command)
+            .map(str::to_owned)
+            .collect()
     }
 
     #[test]
@@ -102,10 +138,19 @@ mod tests {
         ] {
             let host = tempfile::tempdir().unwrap();
             device(host.path(), name, mode, is_video);
-            let applied = set_up(host.path()).contains(&format!("udevadm trigger --settle --name-match={name}"));
-            let rule = current(&host.path().join(RULE)).unwrap().unwrap_or_default();
-            let written = rule.ends_with(&format!("\nKERNEL==\"{name}\", GROUP=\"video\", MODE=\"0660\"\n"));
-            assert_eq!((written, applied), (is_needed, is_needed), "{name} {mode:o} {is_video}");
+            let applied = set_up(host.path())
+                .contains(&format!("udevadm trigger --settle --name-match={name}"));
+            let rule = current(&host.path().join(RULE))
+                .unwrap()
+                .unwrap_or_default();
+            let written = rule.ends_with(&format!(
+                "\nKERNEL==\"{name}\", GROUP=\"video\", MODE=\"0660\"\n"
+            ));
+            assert_eq!(
+                (written, applied),
+                (is_needed, is_needed),
+                "{name} {mode:o} {is_video}"
+            );
         }
     }
 
@@ -116,8 +161,14 @@ mod tests {
         assert_eq!(set_up(host.path()).len(), 2);
         assert_eq!(set_up(host.path()).len(), 2, "the rule had no effect yet");
         device(host.path(), "vcio", 0o660, true);
-        assert_eq!((set_up(host.path()).len(), host.path().join(RULE).exists()), (0, true));
+        assert_eq!(
+            (set_up(host.path()).len(), host.path().join(RULE).exists()),
+            (0, true)
+        );
         device(host.path(), "vcio_gencmd", 0o660, true);
-        assert_eq!((set_up(host.path()).len(), host.path().join(RULE).exists()), (1, false));
+        assert_eq!(
+            (set_up(host.path()).len(), host.path().join(RULE).exists()),
+            (1, false)
+        );
     }
 }

@@ -16,7 +16,10 @@ use crate::parse::etcd::Endpoint;
 pub(crate) const PORT: u16 = 19137;
 
 /// dqlite's data folder, unless `args/k8s-dqlite` names another.
-#[deprecated(since = "0.3.0", note = "the role finds the directory in `args/k8s-dqlite`")]
+#[deprecated(
+    since = "0.3.0",
+    note = "the role finds the directory in `args/k8s-dqlite`"
+)]
 pub const BACKEND_FOLDER: &str = "/var/snap/microk8s/current/var/kubernetes/backend";
 
 /// A healthy voter never lags this much, and dqlite keeps far more entries for one that does.
@@ -26,14 +29,15 @@ const LAG_LIMIT: NonZeroU64 = NonZeroU64::MIN.saturating_add(1023);
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
-    /// The name of the cluster in metrics and alerts. It must be the same on all nodes. Without MicroK8s the default is `k3s`,
-    /// `kubeadm` or `etcd`.
+    /// The name of the cluster in metrics and alerts. It must be the same on all nodes. Without
+    /// MicroK8s the default is `k3s`, `kubeadm` or `etcd`.
     pub cluster: String,
     /// dqlite's data folder; by default the one that MicroK8s uses.
     pub backend_folder: Option<PathBuf>,
     /// How often every member is probed. Other exporters ignore readings that are older than 15 s.
     pub interval: Span<1, 10>,
-    /// The timeout of one step of a probe: connecting, or one request. The TLS handshake has twice as long.
+    /// The timeout of one step of a probe: connecting, or one request. The TLS handshake has twice
+    /// as long.
     pub deadline: Span<1, 10>,
     /// How often the data folder is read. Other exporters ignore readings that are older than 15 s.
     pub disk_interval: Span<1, 10>,
@@ -72,16 +76,26 @@ pub struct Etcd {
 
 fn complete<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Etcd>, D::Error> {
     let etcd = Etcd::deserialize(from)?;
-    let needs_authority = etcd.cert_file.is_some() || etcd.endpoints.iter().any(|endpoint| endpoint.has_tls);
+    let needs_authority =
+        etcd.cert_file.is_some() || etcd.endpoints.iter().any(|endpoint| endpoint.has_tls);
     let missing = [
-        (etcd.endpoints.is_empty(), "`etcd` needs at least one URL in `endpoints`"),
+        (
+            etcd.endpoints.is_empty(),
+            "`etcd` needs at least one URL in `endpoints`",
+        ),
         (
             etcd.cert_file.is_some() != etcd.key_file.is_some(),
             "`etcd` needs both `cert-file` and `key-file`, or neither",
         ),
-        (needs_authority && etcd.ca_file.is_none(), "`etcd` needs `ca-file` for TLS"),
+        (
+            needs_authority && etcd.ca_file.is_none(),
+            "`etcd` needs `ca-file` for TLS",
+        ),
     ];
-    missing.iter().find(|(is_missing, _)| *is_missing).map_or(Ok(Some(etcd)), |(_, what)| Err(D::Error::custom(what)))
+    missing
+        .iter()
+        .find(|(is_missing, _)| *is_missing)
+        .map_or(Ok(Some(etcd)), |(_, what)| Err(D::Error::custom(what)))
 }
 
 /// Where the other nodes' exporters are.
@@ -95,7 +109,8 @@ pub struct Exporters {
     /// URLs of further exporters: `http://HOST:PORT`. Without `port` only these are asked.
     #[serde(deserialize_with = "BaseUrl::list")]
     pub addresses: Vec<String>,
-    /// The root certificate of exporters that use TLS. With it, those on `port` are asked by `https`.
+    /// The root certificate of exporters that use TLS. With it, those on `port` are asked by
+    /// `https`.
     pub ca_file: Option<PathBuf>,
     /// `NAME:PASSWORD` for exporters with users.
     pub credentials_file: Option<SecretFile>,
@@ -154,7 +169,12 @@ mod tests {
         let config = parse::<Config>("quorum", "{}").unwrap();
         assert_eq!(config, Config::default());
         assert!(config.exporters.is_on());
-        assert!(!parse::<Config>("quorum", "exporters: {enabled: false}").unwrap().exporters.is_on());
+        assert!(
+            !parse::<Config>("quorum", "exporters: {enabled: false}")
+                .unwrap()
+                .exporters
+                .is_on()
+        );
         assert_eq!(config.lag_limit.get(), 1024);
     }
 
@@ -164,12 +184,19 @@ mod tests {
                     files-interval: 1m\nstale-after: 2m\nlag-limit: 100\npeers: ['10.0.0.9:19001']\n\
                     nodes: {10.0.0.2: pi-2}\nexporters: {port: 19137, addresses: ['http://pi-3:9']}\n";
         let config: Config = parse("quorum", text).unwrap();
-        assert_eq!((config.cluster.as_str(), config.lag_limit.get()), ("home", 100));
+        assert_eq!(
+            (config.cluster.as_str(), config.lag_limit.get()),
+            ("home", 100)
+        );
         assert_eq!(config.interval.get(), Duration::from_secs(5));
         assert_eq!(config.nodes["10.0.0.2"], "pi-2");
         assert_eq!(
             config.exporters,
-            Exporters { port: Some(19137), addresses: vec!["http://pi-3:9".into()], ..Exporters::default() }
+            Exporters {
+                port: Some(19137),
+                addresses: vec!["http://pi-3:9".into()],
+                ..Exporters::default()
+            }
         );
     }
 
@@ -179,19 +206,40 @@ mod tests {
             ("{endpoints: []}", "at least one URL"),
             ("{ca-file: a}", "endpoints"),
             ("{endpoints: ['https://a:2379']}", "needs `ca-file`"),
-            ("{endpoints: ['https://a:2379'], ca-file: a, key-file: b}", "both `cert-file` and `key-file`"),
-            ("{endpoints: ['https://user:secret@a:2379'], ca-file: a}", "such as https://127.0.0.1:2379"),
+            (
+                "{endpoints: ['https://a:2379'], ca-file: a, key-file: b}",
+                "both `cert-file` and `key-file`",
+            ),
+            (
+                "{endpoints: ['https://user:secret@a:2379'], ca-file: a}",
+                "such as https://127.0.0.1:2379",
+            ),
         ] {
-            let error = parse::<Config>("quorum", &format!("etcd: {etcd}")).unwrap_err().to_string();
-            assert!(error.contains(expected) && !error.contains("secret"), "{error}");
+            let error = parse::<Config>("quorum", &format!("etcd: {etcd}"))
+                .unwrap_err()
+                .to_string();
+            assert!(
+                error.contains(expected) && !error.contains("secret"),
+                "{error}"
+            );
         }
     }
 
     #[test]
     fn an_invalid_value_or_key_is_refused() {
-        let error = parse::<Config>("quorum", "lag-limit: 0\n").unwrap_err().to_string();
-        assert!(error.contains("quorum:1") && error.contains("nonzero"), "{error}");
-        let error = parse::<Config>("quorum", "\nexporters: {ports: 1}\n").unwrap_err().to_string();
-        assert!(error.contains("quorum:2") && error.contains("port"), "{error}");
+        let error = parse::<Config>("quorum", "lag-limit: 0\n")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("quorum:1") && error.contains("nonzero"),
+            "{error}"
+        );
+        let error = parse::<Config>("quorum", "\nexporters: {ports: 1}\n")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("quorum:2") && error.contains("port"),
+            "{error}"
+        );
     }
 }

@@ -1,5 +1,6 @@
-//! The text of `gjallarhorn-exporter explain quorum`: whether the cluster survives one more failure, why not, and which node
-//! may be stopped; then its members, and the sources with their state.
+//! The text of `gjallarhorn-exporter explain quorum`: whether the cluster survives one more
+//! failure, why not, and which node may be stopped; then its members, and the sources with their
+//! state.
 
 mod etcd;
 mod kubernetes;
@@ -16,7 +17,8 @@ use crate::model::{ClusterStatus, NodeKind, Peer};
 use crate::parse::wire::Role;
 use crate::readings::Assessment;
 use crate::role::{
-    DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, KUBERNETES_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock,
+    DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, KUBERNETES_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL,
+    Shared, lock,
 };
 
 pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
@@ -49,10 +51,15 @@ fn worker(assessment: &Assessment, cluster: &str, out: &mut String) {
 fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut String) {
     let status = &assessment.status;
     let own = assessment.input.local.address.as_deref();
-    let own =
-        own.map_or_else(String::new, |address| format!(", seen from {}", assessment.input.names.name_of(address)));
+    let own = own.map_or_else(String::new, |address| {
+        format!(", seen from {}", assessment.input.names.name_of(address))
+    });
     let is_etcd = assessment.input.is_etcd();
-    let _ = writeln!(out, "Cluster {cluster}{}{own}.", if is_etcd { " with etcd" } else { "" });
+    let _ = writeln!(
+        out,
+        "Cluster {cluster}{}{own}.",
+        if is_etcd { " with etcd" } else { "" }
+    );
     let why = match status.ha_reason {
         HaReason::NoQuorum if !assessment.down_causes.is_empty() => {
             "Not enough voters for a quorum, nothing can be written"
@@ -65,17 +72,36 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
         }
         reason => ha_reason(reason),
     };
-    let why = etcd::ha_reason(assessment).filter(|_| is_etcd).unwrap_or_else(|| why.to_owned());
-    let _ = writeln!(out, "Survives one more failure: {}. {}.", yes_no(status.ha()), why);
+    let why = etcd::ha_reason(assessment)
+        .filter(|_| is_etcd)
+        .unwrap_or_else(|| why.to_owned());
+    let _ = writeln!(
+        out,
+        "Survives one more failure: {}. {}.",
+        yes_no(status.ha()),
+        why
+    );
     for (address, cause) in &assessment.down_causes {
-        let _ = writeln!(out, "Not responding: {}.", cause.describe(assessment.input.names.name_of(address)));
+        let _ = writeln!(
+            out,
+            "Not responding: {}.",
+            cause.describe(assessment.input.names.name_of(address))
+        );
     }
     if !status.workers.is_empty() {
-        let _ = writeln!(out, "Joined as workers, without a datastore: {}.", status.workers.join(", "));
+        let _ = writeln!(
+            out,
+            "Joined as workers, without a datastore: {}.",
+            status.workers.join(", ")
+        );
     }
     let reported = (status.view.authority != Authority::None).then_some(status.ha_reported());
     if !is_etcd {
-        let _ = writeln!(out, "`microk8s status` says high-availability: {}.", yes_no(reported));
+        let _ = writeln!(
+            out,
+            "`microk8s status` says high-availability: {}.",
+            yes_no(reported)
+        );
     }
     let (needed, all) = (status.quorum_size(), status.voters.len());
     match status.redundancy {
@@ -92,10 +118,17 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
             );
         }
         None if reported.is_none() => out.push_str("Voters: unknown.\n"),
-        None => drop(writeln!(out, "Voters: {all} in the member list; how many of them respond is unknown.")),
+        None => drop(writeln!(
+            out,
+            "Voters: {all} in the member list; how many of them respond is unknown."
+        )),
     }
     leader(assessment, now, out);
-    let _ = writeln!(out, "Member list: {}.", member_list_source(status.view.authority, is_etcd));
+    let _ = writeln!(
+        out,
+        "Member list: {}.",
+        member_list_source(status.view.authority, is_etcd)
+    );
 }
 
 fn leader(assessment: &Assessment, now: Timestamp, out: &mut String) {
@@ -103,22 +136,44 @@ fn leader(assessment: &Assessment, now: Timestamp, out: &mut String) {
     let names = &assessment.input.names;
     match &view.leader {
         Some(leader) => {
-            let since = assessment.leader_since.map(|since| format!(", first seen {}", ago(now.since(since))));
+            let since = assessment
+                .leader_since
+                .map(|since| format!(", first seen {}", ago(now.since(since))));
             let (node, since) = (names.name_of(&leader.address), since.unwrap_or_default());
-            let _ = writeln!(out, "Leader: {node} ({}), confirmed by itself{since}.", id(leader.id, assessment));
+            let _ = writeln!(
+                out,
+                "Leader: {node} ({}), confirmed by itself{since}.",
+                id(leader.id, assessment)
+            );
         }
-        None if assessment.input.peers.is_empty() => out.push_str("Leader: unknown, no member could be reached.\n"),
-        None => out.push_str("Leader: none. A node counts as leader only if it confirms that itself.\n"),
+        None if assessment.input.peers.is_empty() => {
+            out.push_str("Leader: unknown, no member could be reached.\n")
+        }
+        None => {
+            out.push_str("Leader: none. A node counts as leader only if it confirms that itself.\n")
+        }
     }
     if view.leaders_claimed.len() > 1 {
-        let claimed: Vec<&str> = view.leaders_claimed.iter().map(|address| names.name_of(address)).collect();
-        let _ = writeln!(out, "Several nodes claim to be leader: {}.", claimed.join(", "));
+        let claimed: Vec<&str> = view
+            .leaders_claimed
+            .iter()
+            .map(|address| names.name_of(address))
+            .collect();
+        let _ = writeln!(
+            out,
+            "Several nodes claim to be leader: {}.",
+            claimed.join(", ")
+        );
     }
     let _ = writeln!(
         out,
         "Since this exporter started: {} election{}, {:.0} s without a leader.",
         assessment.leader_changes,
-        if assessment.leader_changes == 1 { "" } else { "s" },
+        if assessment.leader_changes == 1 {
+            ""
+        } else {
+            "s"
+        },
         assessment.leaderless.as_secs_f64()
     );
 }
@@ -129,7 +184,9 @@ fn member_list_source(authority: Authority, is_etcd: bool) -> &'static str {
         Authority::Voter => "from a voter, since no leader is confirmed",
         Authority::Standby => "from a standby, since no voter responds",
         Authority::File if is_etcd => "the last one that was seen, since no voter responds",
-        Authority::File => "from cluster.yaml, which may be out of date: no voter or standby responds",
+        Authority::File => {
+            "from cluster.yaml, which may be out of date: no voter or standby responds"
+        }
         Authority::None => "unknown",
     }
 }
@@ -140,15 +197,25 @@ fn ha_reason(reason: HaReason) -> &'static str {
         HaReason::Ok => "Enough voters work and a leader is confirmed",
         HaReason::Worker => "This node is a worker and has no datastore",
         HaReason::Stopped => "MicroK8s is stopped on this node",
-        HaReason::LowMemoryGuard => "MicroK8s turned dqlite off on this node because it has too little memory",
+        HaReason::LowMemoryGuard => {
+            "MicroK8s turned dqlite off on this node because it has too little memory"
+        }
         HaReason::AddonDisabled => "The ha-cluster addon is off: `microk8s enable ha-cluster`",
         HaReason::Unreachable => "No member could be reached",
-        HaReason::NoQuorum => "Not enough voters for a quorum, nothing can be written. Start the nodes that are down",
+        HaReason::NoQuorum => {
+            "Not enough voters for a quorum, nothing can be written. Start the nodes that are down"
+        }
         HaReason::NoLeader => "Enough voters, but none of them is leader",
         HaReason::TooFewMembers => "Fewer than three members: add one",
-        HaReason::VotersNotPromoted => "Three or more members but fewer than three voters: a promotion fails",
-        HaReason::VoterOffline => "A voter is not responding. Start it, and do not restart any other node",
-        HaReason::VoterLagging => "A voter responds but does not store everything. See the note on it below",
+        HaReason::VotersNotPromoted => {
+            "Three or more members but fewer than three voters: a promotion fails"
+        }
+        HaReason::VoterOffline => {
+            "A voter is not responding. Start it, and do not restart any other node"
+        }
+        HaReason::VoterLagging => {
+            "A voter responds but does not store everything. See the note on it below"
+        }
         HaReason::Alarm => "etcd has raised an alarm and accepts no writes",
     }
 }
@@ -161,7 +228,11 @@ fn safe_to_stop(status: &ClusterStatus, out: &mut String) {
     if status.advice.is_empty() {
         out.push_str("  Cannot tell: no member is known.\n");
     }
-    let _ = writeln!(out, "Can nodes join, leave or be upgraded? {}.", yes_no(status.safe_to_change));
+    let _ = writeln!(
+        out,
+        "Can nodes join, leave or be upgraded? {}.",
+        yes_no(status.safe_to_change)
+    );
 }
 
 /// A few lines for each member.
@@ -175,7 +246,12 @@ fn members(shared: &Shared, assessment: &Assessment, now: Timestamp, out: &mut S
     for member in &view.members {
         let node = names.name_of(&member.address);
         let role = assessment.input.local.kind().role_word(member.role);
-        let _ = writeln!(out, "  {node}  {}  {role}, id {}", member.address, id(member.id, assessment));
+        let _ = writeln!(
+            out,
+            "  {node}  {}  {role}, id {}",
+            member.address,
+            id(member.id, assessment)
+        );
         probe(shared, assessment, &member.address, now, out);
         match assessment.input.is_etcd() {
             true => etcd::status(shared, assessment, &member.address, out),
@@ -186,7 +262,11 @@ fn members(shared: &Shared, assessment: &Assessment, now: Timestamp, out: &mut S
     let is_not_member = |peer: &&Peer| view.compare_members(peer) == Some(Comparison::NotMember);
     for peer in assessment.input.peers.iter().filter(is_not_member) {
         let node = names.name_of(&peer.address);
-        let _ = writeln!(out, "  {node}  {}  is running but not a member: removed, or never joined", peer.address);
+        let _ = writeln!(
+            out,
+            "  {node}  {}  is running but not a member: removed, or never joined",
+            peer.address
+        );
     }
     for (voter, status) in &assessment.status.voters {
         if let Some(text) = status.describe(names.name_of(&voter.address), names) {
@@ -195,7 +275,13 @@ fn members(shared: &Shared, assessment: &Assessment, now: Timestamp, out: &mut S
     }
 }
 
-fn probe(shared: &Shared, assessment: &Assessment, address: &str, now: Timestamp, out: &mut String) {
+fn probe(
+    shared: &Shared,
+    assessment: &Assessment,
+    address: &str,
+    now: Timestamp,
+    out: &mut String,
+) {
     let readings = lock(&shared.readings);
     let mut results = readings.probes.iter().flat_map(|reading| &reading.value);
     let Some(result) = results.find(|result| result.address == address) else {
@@ -207,9 +293,18 @@ fn probe(shared: &Shared, assessment: &Assessment, address: &str, now: Timestamp
         Ok(peer) => {
             let leader = peer.leader.as_ref().map_or_else(
                 || "sees no leader".to_owned(),
-                |leader| format!("sees {} as leader", assessment.input.names.name_of(&leader.address)),
+                |leader| {
+                    format!(
+                        "sees {} as leader",
+                        assessment.input.names.name_of(&leader.address)
+                    )
+                },
             );
-            let _ = writeln!(out, "      responds in {}, {leader}, asked {age} s ago", milliseconds(peer.min_rtt));
+            let _ = writeln!(
+                out,
+                "      responds in {}, {leader}, asked {age} s ago",
+                milliseconds(peer.min_rtt)
+            );
         }
         Err(error) => drop(writeln!(out, "      failed to {error}, tried {age} s ago")),
     }
@@ -220,7 +315,9 @@ fn probe(shared: &Shared, assessment: &Assessment, address: &str, now: Timestamp
 
 fn member_list(assessment: &Assessment, peer: &Peer, out: &mut String) {
     match assessment.status.view.compare_members(peer) {
-        Some(Comparison::Differs) => out.push_str("      has a different member list than the one above\n"),
+        Some(Comparison::Differs) => {
+            out.push_str("      has a different member list than the one above\n")
+        }
         Some(Comparison::Stale) => out.push_str("      has an old member list, as spares do\n"),
         Some(Comparison::Same | Comparison::NotMember) | None => {}
     }
@@ -236,7 +333,10 @@ fn disk(assessment: &Assessment, address: &str, out: &mut String) {
         Some(lag) => format!(", {lag} entries behind"),
         None => String::new(),
     };
-    let is_silent = assessment.input.peer(address).is_some_and(|peer| !peer.is_up());
+    let is_silent = assessment
+        .input
+        .peer(address)
+        .is_some_and(|peer| !peer.is_up());
     let writes = match disk.cannot_write() {
         _ if is_silent => "does not write because dqlite is not responding",
         true => "CANNOT write",
@@ -253,9 +353,14 @@ fn disk(assessment: &Assessment, address: &str, out: &mut String) {
 
 /// A spare that never answers may have been added without ever running.
 fn silent_spare(role: Role, assessment: &Assessment, address: &str, out: &mut String) {
-    let is_silent = assessment.input.peer(address).is_some_and(|peer| !peer.is_up());
+    let is_silent = assessment
+        .input
+        .peer(address)
+        .is_some_and(|peer| !peer.is_up());
     if role == Role::Spare && is_silent && !assessment.down_causes.contains_key(address) {
-        out.push_str("      a spare that is not responding: start it, or remove it if it no longer exists\n");
+        out.push_str(
+            "      a spare that is not responding: start it, or remove it if it no longer exists\n",
+        );
     }
 }
 
@@ -282,9 +387,19 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
         if !row.item.is_empty() && row.state == "ok" {
             continue;
         }
-        let item = if row.item.is_empty() { about } else { row.item.clone() };
-        let age = row.last_success.map_or_else(|| "never".to_owned(), |at| ago(now.since(at)));
-        let _ = writeln!(out, "  {}  {}, last read {age} ({item})", row.source, row.state);
+        let item = if row.item.is_empty() {
+            about
+        } else {
+            row.item.clone()
+        };
+        let age = row
+            .last_success
+            .map_or_else(|| "never".to_owned(), |at| ago(now.since(at)));
+        let _ = writeln!(
+            out,
+            "  {}  {}, last read {age} ({item})",
+            row.source, row.state
+        );
         if !row.error.is_empty() {
             let _ = writeln!(out, "      {}", row.error);
         }
@@ -303,9 +418,17 @@ fn failed_exporters(shared: &Shared, out: &mut String) {
     let readings = lock(&shared.readings);
     for (url, report) in readings.reports.iter().flat_map(|reading| &reading.value) {
         match report {
-            Err(failure) => drop(writeln!(out, "      {}", gjallarhorn_service::failure::chain(failure))),
+            Err(failure) => drop(writeln!(
+                out,
+                "      {}",
+                gjallarhorn_service::failure::chain(failure)
+            )),
             Ok(report) if report.cluster != shared.config.cluster => {
-                let _ = writeln!(out, "      the exporter at {url} belongs to another cluster: {}", report.cluster);
+                let _ = writeln!(
+                    out,
+                    "      the exporter at {url} belongs to another cluster: {}",
+                    report.cluster
+                );
             }
             Ok(_) => {}
         }
@@ -314,7 +437,11 @@ fn failed_exporters(shared: &Shared, out: &mut String) {
 
 /// A member id as the tools of its datastore write it.
 fn id(id: u64, assessment: &Assessment) -> String {
-    if assessment.input.is_etcd() { format!("{id:x}") } else { id.to_string() }
+    if assessment.input.is_etcd() {
+        format!("{id:x}")
+    } else {
+        id.to_string()
+    }
 }
 
 /// `0.3 ms`.
@@ -338,6 +465,9 @@ mod tests {
     #[test]
     fn times_and_answers_are_short() {
         assert_eq!(milliseconds(Duration::from_micros(340)), "0.3 ms");
-        assert_eq!([Some(true), Some(false), None].map(yes_no), ["yes", "no", "cannot tell"]);
+        assert_eq!(
+            [Some(true), Some(false), None].map(yes_no),
+            ["yes", "no", "cannot tell"]
+        );
     }
 }

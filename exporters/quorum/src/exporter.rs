@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`QuorumExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`QuorumExporter`].
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -34,7 +35,8 @@ pub struct QuorumExporter;
 impl Exporter for QuorumExporter {
     type Config = Config;
 
-    const ABOUT: &str = "Whether the MicroK8s cluster survives one more failure, and which node is safe to stop.";
+    const ABOUT: &str =
+        "Whether the MicroK8s cluster survives one more failure, and which node is safe to stop.";
     const PORT: u16 = crate::config::PORT;
     const TABLE: &[&Definition] = TABLE;
     const RULES: &str = include_str!("../../../rules/essential/quorum.yaml");
@@ -46,26 +48,42 @@ impl Exporter for QuorumExporter {
     fn look(config: &Config, root: &Path) -> Result<String, Failure> {
         let microk8s = Microk8s::new(root);
         if let Err(failure) = microk8s.check_installed() {
-            return if failure.kind == FailureKind::Absent { look_for_etcd(config, root) } else { Err(failure) };
+            return if failure.kind == FailureKind::Absent {
+                look_for_etcd(config, root)
+            } else {
+                Err(failure)
+            };
         }
-        let version = microk8s.snap().map_or_else(|_| "of unknown version".to_owned(), |snap| snap.version);
+        let version = microk8s
+            .snap()
+            .map_or_else(|_| "of unknown version".to_owned(), |snap| snap.version);
         match NodeKind::of(microk8s.locks().ok().as_ref()) {
             NodeKind::Dqlite => {}
             NodeKind::Worker => return Ok(format!("MicroK8s {version}, a worker")),
             NodeKind::Etcd => return Ok(format!("MicroK8s {version} with etcd")),
         }
         let info = microk8s.info()?;
-        Ok(match microk8s.cluster_yaml().map(|file| file.members.len()) {
-            Ok(count) => format!("MicroK8s {version}, member {} of a cluster of {count}", info.address),
-            Err(_) => format!("MicroK8s {version}, member {}", info.address),
-        })
+        Ok(
+            match microk8s.cluster_yaml().map(|file| file.members.len()) {
+                Ok(count) => format!(
+                    "MicroK8s {version}, member {} of a cluster of {count}",
+                    info.address
+                ),
+                Err(_) => format!("MicroK8s {version}, member {}", info.address),
+            },
+        )
     }
 
     /// The role, ready to run. Its state file is in the folder `state`.
     ///
     /// # Errors
     /// A state file of a newer version of the exporter.
-    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    fn build(
+        config: &Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
         Ok(Arc::new(Quorum::new(config, root, state, health)?))
     }
 
@@ -76,17 +94,23 @@ impl Exporter for QuorumExporter {
 
 gjallarhorn_service::deprecated_role_names!(QuorumExporter);
 
-/// The files of k3s and kubeadm are closed to this user until `setup` has run, and may be those of a k3s without etcd. That is
-/// no reason to run the role and raise an alarm.
+/// The files of k3s and kubeadm are closed to this user until `setup` has run, and may be those of
+/// a k3s without etcd. That is no reason to run the role and raise an alarm.
 fn look_for_etcd(config: &Config, root: &Path) -> Result<String, Failure> {
     match Settings::find(config.etcd.as_ref(), root, &environment) {
         Ok(_) if config.etcd.is_some() => Ok("etcd, as configured".to_owned()),
         Ok(settings) => Ok(format!("{} with etcd", settings.name)),
         Err(failure) if config.etcd.is_some() => {
-            Err(Failure::new(FailureKind::Refused, "read", "the files of `etcd`").because(chain(&failure)))
+            Err(
+                Failure::new(FailureKind::Refused, "read", "the files of `etcd`")
+                    .because(chain(&failure)),
+            )
         }
         Err(failure) if failure.kind == FailureKind::Denied => {
-            Err(Failure::new(FailureKind::Absent, "find", "MicroK8s or etcd").because(chain(&failure)))
+            Err(
+                Failure::new(FailureKind::Absent, "find", "MicroK8s or etcd")
+                    .because(chain(&failure)),
+            )
         }
         Err(failure) if failure.kind == FailureKind::Absent => {
             Err(Failure::new(failure.kind, "find", "MicroK8s or etcd"))
@@ -95,15 +119,33 @@ fn look_for_etcd(config: &Config, root: &Path) -> Result<String, Failure> {
     }
 }
 
-/// The JSON response of the exporter at `address` to the query of `safe-to-stop`, which is signed with the cluster's key below
-/// `root`. So that exporter may use TLS and passwords. `None` if the key cannot be read, or if there is no response. Blocks.
+/// The JSON response of the exporter at `address` to the query of `safe-to-stop`, which is signed
+/// with the cluster's key below `root`. So that exporter may use TLS and passwords. `None` if the
+/// key cannot be read, or if there is no response. Blocks.
 #[must_use]
-pub fn ask_as_member(config: &Config, root: &Path, address: SocketAddr, query: &str) -> Option<Vec<u8>> {
+pub fn ask_as_member(
+    config: &Config,
+    root: &Path,
+    address: SocketAddr,
+    query: &str,
+) -> Option<Vec<u8>> {
     let microk8s = Microk8s::new(root);
-    let microk8s = config.backend_folder.iter().fold(microk8s, |microk8s, folder| microk8s.with_backend(folder));
+    let microk8s = config
+        .backend_folder
+        .iter()
+        .fold(microk8s, |microk8s, folder| microk8s.with_backend(folder));
     let mut discovery = Discovery::new(10 * config.deadline.get()).ok()?;
-    discovery.set_secret(IdentityFiles::new(&microk8s.backend()).current().ok()?.secret.clone());
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().ok()?;
+    discovery.set_secret(
+        IdentityFiles::new(&microk8s.backend())
+            .current()
+            .ok()?
+            .secret
+            .clone(),
+    );
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .ok()?;
     runtime.block_on(discovery.ask(&address.ip().to_string(), address.port(), query))
 }
 

@@ -35,10 +35,20 @@ pub const CERTIFICATES: &[&str] = &[
     "etcd-client.crt",
 ];
 /// Those of a worker. The last exists only in a cluster with etcd.
-pub const WORKER_CERTIFICATES: &[&str] = &["kubelet.crt", "proxy.crt", "ca.remote.crt", "server.remote.crt"];
-/// Checks of this node's identity: its address is one of this machine's, its address can be resolved, it is in the
-/// member list, and `cluster.yaml` is up to date.
-pub const IDENTITY_CHECKS: &[&str] = &["address_local", "address_resolvable", "in_table", "cluster_yaml_fresh"];
+pub const WORKER_CERTIFICATES: &[&str] = &[
+    "kubelet.crt",
+    "proxy.crt",
+    "ca.remote.crt",
+    "server.remote.crt",
+];
+/// Checks of this node's identity: its address is one of this machine's, its address can be
+/// resolved, it is in the member list, and `cluster.yaml` is up to date.
+pub const IDENTITY_CHECKS: &[&str] = &[
+    "address_local",
+    "address_resolvable",
+    "in_table",
+    "cluster_yaml_fresh",
+];
 
 /// The services of MicroK8s' snap, as `snapcraft.yaml` names them after `daemon-` (1.19 to 1.34).
 pub const SERVICES: &[&str] = &[
@@ -63,7 +73,8 @@ label_values! {
         Voter = "voter",
         /// That of a standby.
         Standby = "standby",
-        /// The file `cluster.yaml`, which was written from the leader's list some time ago. With etcd, the last list that was seen.
+        /// The file `cluster.yaml`, which was written from the leader's list some time ago. With
+        /// etcd, the last list that was seen.
         File = "file",
         /// None: the members are unknown.
         None = "none",
@@ -103,7 +114,8 @@ label_values! {
 }
 
 label_values! {
-    /// Why a member does not answer; the first that applies. What a start does not repair comes first.
+    /// Why a member does not answer; the first that applies. What a start does not repair comes
+    /// first.
     pub enum DownCause {
         /// Its address in the cluster is not one of its host's.
         AddressChanged = "address_changed",
@@ -129,26 +141,41 @@ impl DownCause {
                 format!("{node} no longer has the IP address that it joined with, give it back")
             }
             DownCause::LogGap => {
-                format!("the log of {node} has a gap, it has to join again or be restored from a backup")
+                format!(
+                    "the log of {node} has a gap, it has to join again or be restored from a backup"
+                )
             }
             DownCause::DiskFull => format!("the disk of {node} is full, free up space"),
-            DownCause::CertificateExpired => format!("cluster.crt has expired on {node}, renew it on all members"),
-            DownCause::LowMemory => format!("{node} has too little memory, so MicroK8s does not start dqlite"),
-            DownCause::Stopped => format!("MicroK8s was stopped on {node}, run `microk8s start` there"),
+            DownCause::CertificateExpired => {
+                format!("cluster.crt has expired on {node}, renew it on all members")
+            }
+            DownCause::LowMemory => {
+                format!("{node} has too little memory, so MicroK8s does not start dqlite")
+            }
+            DownCause::Stopped => {
+                format!("MicroK8s was stopped on {node}, run `microk8s start` there")
+            }
         }
     }
 }
 
 /// The cause of a member whose files dqlite refuses to load.
 pub(crate) const FILES_DAMAGED: &str = "files_damaged";
-/// The values of the label `cause`. [`DownCause`] is exported and exhaustive, so it cannot get another variant.
-pub(crate) const DOWN_CAUSES: [&str; DownCause::WORDS.len() + 1] = followed_by(DownCause::WORDS, FILES_DAMAGED);
+/// The values of the label `cause`. [`DownCause`] is exported and exhaustive, so it cannot get
+/// another variant.
+pub(crate) const DOWN_CAUSES: [&str; DownCause::WORDS.len() + 1] =
+    followed_by(DownCause::WORDS, FILES_DAMAGED);
 /// The reason of an API server that presents an expired certificate.
 pub(crate) const CERTIFICATE_EXPIRED: &str = "certificate_expired";
-/// The values of the label `reason` of an API server. [`ApiFault`] cannot get another variant either.
-pub(crate) const API_FAULTS: [&str; ApiFault::WORDS.len() + 1] = followed_by(ApiFault::WORDS, CERTIFICATE_EXPIRED);
+/// The values of the label `reason` of an API server. [`ApiFault`] cannot get another variant
+/// either.
+pub(crate) const API_FAULTS: [&str; ApiFault::WORDS.len() + 1] =
+    followed_by(ApiFault::WORDS, CERTIFICATE_EXPIRED);
 
-const fn followed_by<const N: usize>(words: &[&'static str], last: &'static str) -> [&'static str; N] {
+const fn followed_by<const N: usize>(
+    words: &[&'static str],
+    last: &'static str,
+) -> [&'static str; N] {
     let mut all = [last; N];
     all.split_at_mut(words.len()).0.copy_from_slice(words);
     all
@@ -230,8 +257,8 @@ label_values! {
         Reset = "reset",
         /// The host name cannot be resolved.
         Dns = "dns",
-        /// The peer has another certificate, or does not accept ours: it is in another cluster, or a rotation is not
-        /// finished.
+        /// The peer has another certificate, or does not accept ours: it is in another cluster, or
+        /// a rotation is not finished.
         TlsUntrusted = "tls_untrusted",
         /// The certificate has expired, or is not valid yet.
         TlsExpired = "tls_expired",

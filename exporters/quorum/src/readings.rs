@@ -1,7 +1,8 @@
-//! What the polls read last, each reading with its time, and the assessment of the cluster that follows from them.
+//! What the polls read last, each reading with its time, and the assessment of the cluster that
+//! follows from them.
 //!
-//! Pure: the time is an argument. Readings that are too old are left out here, so that no other code can mistake an old
-//! reading for a new one.
+//! Pure: the time is an argument. Readings that are too old are left out here, so that no other
+//! code can mistake an old reading for a new one.
 
 mod approved_stops;
 mod disk_full;
@@ -45,12 +46,14 @@ pub(crate) use workers::{Workers, is_host_name};
 /// The least time for which a reading is used.
 const MIN_MAX_AGE: Duration = Duration::from_secs(15);
 
-/// How long a reading is used that is repeated at this interval: three intervals, but at least 15 seconds.
+/// How long a reading is used that is repeated at this interval: three intervals, but at least 15
+/// seconds.
 pub(crate) fn max_age(interval: Duration) -> Duration {
     MIN_MAX_AGE.max(3 * interval)
 }
 
-/// How long a node that is no longer a member is probed after its last answer: it may still be running.
+/// How long a node that is no longer a member is probed after its last answer: it may still be
+/// running.
 const FORMER_MEMBER: Duration = Duration::from_secs(600);
 
 /// What was read, and when.
@@ -142,34 +145,63 @@ pub(crate) struct Assessment {
 impl Assessment {
     /// Whether the API server of a machine presents an expired certificate.
     pub(crate) fn has_expired(&self, machine: &Machine) -> bool {
-        machine.api.is_some() && self.expired.contains(machine.member.as_ref().map_or("", |member| &member.address))
+        machine.api.is_some()
+            && self
+                .expired
+                .contains(machine.member.as_ref().map_or("", |member| &member.address))
     }
 
-    /// Whether this node's dqlite should have an open segment: it runs and receives the log. `true` if that is not
-    /// known.
+    /// Whether this node's dqlite should have an open segment: it runs and receives the log. `true`
+    /// if that is not known.
     pub(crate) fn expects_open_segment(&self) -> bool {
         let address = self.input.local.address.as_deref();
-        let Some(own) = address.filter(|_| !self.input.peers.is_empty()) else { return true };
-        let is_running = self.input.peer(own).is_none_or(|peer| peer.answer != Err(PeerFailure::Refused));
+        let Some(own) = address.filter(|_| !self.input.peers.is_empty()) else {
+            return true;
+        };
+        let is_running = self
+            .input
+            .peer(own)
+            .is_none_or(|peer| peer.answer != Err(PeerFailure::Refused));
         is_running && receives_log(own, &self.status)
     }
 }
 
 impl Readings {
-    /// What an earlier run of the exporter saved: whether this node's disk was full, whose stop was approved, and host names.
-    pub(crate) fn restored(disk_was_full: bool, approved_stops: ApprovedStops, host_names: NodeNames) -> Readings {
-        Readings { disk_full: DiskFull::restored(disk_was_full), approved_stops, host_names, ..Readings::default() }
+    /// What an earlier run of the exporter saved: whether this node's disk was full, whose stop was
+    /// approved, and host names.
+    pub(crate) fn restored(
+        disk_was_full: bool,
+        approved_stops: ApprovedStops,
+        host_names: NodeNames,
+    ) -> Readings {
+        Readings {
+            disk_full: DiskFull::restored(disk_was_full),
+            approved_stops,
+            host_names,
+            ..Readings::default()
+        }
     }
 
     /// The kind of this node.
     pub(crate) fn kind(&self) -> NodeKind {
-        let of_files = self.files.as_ref().map(|reading| reading.value.kind).unwrap_or_default();
-        if self.etcd.is_without_microk8s { NodeKind::Etcd } else { of_files }
+        let of_files = self
+            .files
+            .as_ref()
+            .map(|reading| reading.value.kind)
+            .unwrap_or_default();
+        if self.etcd.is_without_microk8s {
+            NodeKind::Etcd
+        } else {
+            of_files
+        }
     }
 
     /// The name of this host.
     fn host(&self) -> Option<&String> {
-        self.files.as_ref().and_then(|reading| reading.value.host.as_ref().ok()).or(self.etcd.host.as_ref())
+        self.files
+            .as_ref()
+            .and_then(|reading| reading.value.host.as_ref().ok())
+            .or(self.etcd.host.as_ref())
     }
 
     /// Drops what is known of dqlite: this node does not use it.
@@ -182,35 +214,57 @@ impl Readings {
 
     /// The host names of the members that other exporters have reported.
     pub(crate) fn learned_names(&self) -> BTreeMap<String, String> {
-        let names =
-            self.host_names.all().filter(|(address, _)| self.members.is_empty() || self.members.contains(*address));
-        names.map(|(address, name)| (address.to_owned(), name.to_owned())).collect()
+        let names = self
+            .host_names
+            .all()
+            .filter(|(address, _)| self.members.is_empty() || self.members.contains(*address));
+        names
+            .map(|(address, name)| (address.to_owned(), name.to_owned()))
+            .collect()
     }
 
     /// Notes which of the disks that can be seen now cannot be written.
     fn note_failing_disks(&mut self, now: Timestamp, input: &Input) {
-        self.last_seen_failing.retain(|address, _| input.last_seen_failing.contains(address));
-        let failing =
-            input.disks.iter().filter(|(_, disk)| !has_space_for_segment(disk.free_bytes) || disk.stays_behind);
-        self.last_seen_failing.extend(failing.map(|(address, _)| (address.clone(), now)));
+        self.last_seen_failing
+            .retain(|address, _| input.last_seen_failing.contains(address));
+        let failing = input
+            .disks
+            .iter()
+            .filter(|(_, disk)| !has_space_for_segment(disk.free_bytes) || disk.stays_behind);
+        self.last_seen_failing
+            .extend(failing.map(|(address, _)| (address.clone(), now)));
     }
 
     /// Stores a round of probes, and updates everything that is observed over time.
-    pub(crate) fn add_probes(&mut self, now: Timestamp, results: Vec<ProbeResult>, config: &Config) {
+    pub(crate) fn add_probes(
+        &mut self,
+        now: Timestamp,
+        results: Vec<ProbeResult>,
+        config: &Config,
+    ) {
         for result in &results {
             if let Ok(peer) = &result.outcome {
                 self.max_rtt.add(&result.address, now, peer.max_rtt);
                 self.last_answers.insert(result.address.clone(), now);
-                self.connect_times.extend(peer.connect_times.map(|times| (result.address.clone(), times)));
+                self.connect_times.extend(
+                    peer.connect_times
+                        .map(|times| (result.address.clone(), times)),
+                );
             }
         }
-        self.connect_times.retain(|address, _| results.iter().any(|result| result.address == *address));
+        self.connect_times
+            .retain(|address, _| results.iter().any(|result| result.address == *address));
         self.max_rtt.remove_old(now);
-        self.last_answers.retain(|_, answered| now.since(*answered) < FORMER_MEMBER);
-        let previous = self.probes.replace(Reading { taken: now, value: results });
+        self.last_answers
+            .retain(|_, answered| now.since(*answered) < FORMER_MEMBER);
+        let previous = self.probes.replace(Reading {
+            taken: now,
+            value: results,
+        });
         if let Some(probes) = &self.probes {
             let previous = previous.as_ref().map_or(&[][..], |reading| &reading.value);
-            self.approved_stops.remove_stopped(now, previous, &probes.value);
+            self.approved_stops
+                .remove_stopped(now, previous, &probes.value);
         }
         let input = self.model_input(now, config);
         if let Some(index) = input.highest_index() {
@@ -220,16 +274,28 @@ impl Readings {
         let status = assess(&input);
         self.update_disk_full(now, &input, &status);
         self.leader.clone_from(&status.view.leader);
-        self.log_sync.set_leader(self.leader.as_ref().map(|leader| leader.id));
+        self.log_sync
+            .set_leader(self.leader.as_ref().map(|leader| leader.id));
         self.compare_logs(config);
-        let metadata = self.store.as_ref().and_then(|reading| reading.value.metadata.as_ref().ok()?.as_ref());
-        let term = metadata.map(|metadata| metadata.term).or(self.etcd.own_status().map(|status| status.term));
+        let metadata = self
+            .store
+            .as_ref()
+            .and_then(|reading| reading.value.metadata.as_ref().ok()?.as_ref());
+        let term = metadata
+            .map(|metadata| metadata.term)
+            .or(self.etcd.own_status().map(|status| status.term));
         self.history.add_round(now, &status.view, &input, term);
-        self.members = status.view.members.iter().map(|member| member.address.clone()).collect();
+        self.members = status
+            .view
+            .members
+            .iter()
+            .map(|member| member.address.clone())
+            .collect();
     }
 
-    /// Notes that a node has answered again, in the round that began at `now`. If another member hangs, that round ends
-    /// only seconds later, and an exporter that asked for new probes does not wait so long.
+    /// Notes that a node has answered again, in the round that began at `now`. If another member
+    /// hangs, that round ends only seconds later, and an exporter that asked for new probes does
+    /// not wait so long.
     pub(crate) fn note_answer(&mut self, address: &str, now: Timestamp) {
         if let Some(answered) = self.last_answers.get_mut(address) {
             *answered = now;
@@ -239,50 +305,69 @@ impl Readings {
     /// Stores a reading of this node's datastore; `None` if it could not be read.
     pub(crate) fn add_store(&mut self, now: Timestamp, store: Option<Store>) {
         let space = store.as_ref().and_then(|store| store.space.as_ref().ok());
-        self.disk_full.add_free_space(space.map(|space| space.free_for_root));
+        self.disk_full
+            .add_free_space(space.map(|space| space.free_for_root));
         self.store = store.map(|value| Reading { taken: now, value });
     }
 
     /// Notes whether this node's disk is full.
     fn update_disk_full(&mut self, now: Timestamp, input: &Input, status: &ClusterStatus) {
-        let Some(own) = self.own_address() else { return };
+        let Some(own) = self.own_address() else {
+            return;
+        };
         let mut results = self.probes.iter().flat_map(|reading| &reading.value);
-        let Some(result) = results.find(|result| result.address == own) else { return };
+        let Some(result) = results.find(|result| result.address == own) else {
+            return;
+        };
         let contact = Contact::of(&result.outcome);
         let taken = self.store.as_ref().map(|reading| reading.taken);
         let disk = taken.zip(input.disks.get(&own));
         if contact == Contact::Stopped {
-            // Its log falls behind while it is stopped. That says nothing about it after the next start.
+            // Its log falls behind while it is stopped. That says nothing about it after the next
+            // start.
             self.log_sync = LogSync::default();
         }
-        self.disk_full.add_round(now, contact, receives_log(&own, status), disk);
+        self.disk_full
+            .add_round(now, contact, receives_log(&own, status), disk);
     }
 
-    /// Compares the end of this node's log with that of the leader's, which the leader's exporter read later.
+    /// Compares the end of this node's log with that of the leader's, which the leader's exporter
+    /// read later.
     fn compare_logs(&mut self, config: &Config) {
         if self.is_leader() {
             self.log_sync = LogSync::default();
         }
-        let (Some(leader), Some(reports), Some(own_index)) = (&self.leader, &self.reports, self.index_before_reports)
+        let (Some(leader), Some(reports), Some(own_index)) =
+            (&self.leader, &self.reports, self.index_before_reports)
         else {
             return;
         };
         let of_leader = |report: &&ExporterReport| {
             report.cluster == config.cluster && report.address.as_ref() == Some(&leader.address)
         };
-        let report = reports.value.iter().filter_map(|(_, report)| report.as_ref().ok()).find(of_leader);
-        if let Some(disk) = report.and_then(|report| report.disk).filter(|disk| disk.is_new) {
-            self.log_sync.compare(reports.taken, leader.id, own_index, disk.last_index);
+        let report = reports
+            .value
+            .iter()
+            .filter_map(|(_, report)| report.as_ref().ok())
+            .find(of_leader);
+        if let Some(disk) = report
+            .and_then(|report| report.disk)
+            .filter(|disk| disk.is_new)
+        {
+            self.log_sync
+                .compare(reports.taken, leader.id, own_index, disk.last_index);
         }
     }
 
     /// Whether this node was the leader in the last assessment.
     pub(crate) fn is_leader(&self) -> bool {
-        self.leader.as_ref().is_some_and(|leader| self.own_address().as_ref() == Some(&leader.address))
+        self.leader
+            .as_ref()
+            .is_some_and(|leader| self.own_address().as_ref() == Some(&leader.address))
     }
 
-    /// Notes that the stop of the member at an address, or of the worker of that name, was approved. A member that does not answer is
-    /// down already.
+    /// Notes that the stop of the member at an address, or of the worker of that name, was
+    /// approved. A member that does not answer is down already.
     pub(crate) fn approve_stop(&mut self, address: &str, now: Timestamp) {
         self.kubernetes.approve_stop(address, now);
         let mut results = self.probes.iter().flat_map(|reading| &reading.value);
@@ -303,12 +388,15 @@ impl Readings {
 
     /// The last index of this node's log, if it was read at `since` or later.
     pub(crate) fn last_index_since(&self, since: Timestamp) -> Option<u64> {
-        let store = self.store.as_ref().filter(|reading| since.since(reading.taken).is_zero())?;
+        let store = self
+            .store
+            .as_ref()
+            .filter(|reading| since.since(reading.taken).is_zero())?;
         Some(store.value.log.as_ref().ok()?.last_index)
     }
 
-    /// Stores the reports of the other exporters, and remembers the names of their hosts. `own_index` is the last index
-    /// of this node's log before they were requested.
+    /// Stores the reports of the other exporters, and remembers the names of their hosts.
+    /// `own_index` is the last index of this node's log before they were requested.
     pub(crate) fn add_reports(
         &mut self,
         now: Timestamp,
@@ -316,33 +404,59 @@ impl Readings {
         reports: Vec<ReportResult>,
         config: &Config,
     ) {
-        let valid = reports.iter().filter_map(|(_, report)| report.as_ref().ok());
+        let valid = reports
+            .iter()
+            .filter_map(|(_, report)| report.as_ref().ok());
         for report in valid.filter(|report| report.cluster == config.cluster) {
             // Only names of members are kept, so their number is bounded.
-            if let Some(address) = report.address.as_ref().filter(|address| self.members.contains(*address)) {
+            if let Some(address) = report
+                .address
+                .as_ref()
+                .filter(|address| self.members.contains(*address))
+            {
                 self.host_names.set(address, &report.host);
             }
-            for (address, name) in report.names.iter().filter(|(address, _)| self.members.contains(*address)) {
+            for (address, name) in report
+                .names
+                .iter()
+                .filter(|(address, _)| self.members.contains(*address))
+            {
                 if !self.host_names.has_name(address) {
                     self.host_names.set(address, name);
                 }
             }
         }
-        self.reports = Some(Reading { taken: now, value: reports });
+        self.reports = Some(Reading {
+            taken: now,
+            value: reports,
+        });
         self.index_before_reports = own_index;
         self.note_failing_disks(now, &self.model_input(now, config));
         self.compare_logs(config);
     }
 
-    /// Every address to be probed: those in files, member lists and the configuration, and nodes that were members
-    /// until lately.
+    /// Every address to be probed: those in files, member lists and the configuration, and nodes
+    /// that were members until lately.
     pub(crate) fn addresses(&self, config: &Config) -> BTreeSet<String> {
         let mut all: BTreeSet<String> = config.peers.iter().cloned().collect();
         all.extend(self.members.iter().cloned());
         all.extend(self.last_answers.keys().cloned());
         if let Some(files) = &self.files {
-            all.extend(files.value.info.as_ref().ok().map(|info| info.address.clone()));
-            let members = files.value.cluster_yaml.as_ref().ok().into_iter().flat_map(|file| &file.members);
+            all.extend(
+                files
+                    .value
+                    .info
+                    .as_ref()
+                    .ok()
+                    .map(|info| info.address.clone()),
+            );
+            let members = files
+                .value
+                .cluster_yaml
+                .as_ref()
+                .ok()
+                .into_iter()
+                .flat_map(|file| &file.members);
             all.extend(members.map(|member| member.address.clone()));
         }
         all.retain(|address| !address.is_empty());
@@ -354,7 +468,13 @@ impl Readings {
         if self.kind() == NodeKind::Etcd {
             return self.etcd.own.clone();
         }
-        self.files.as_ref()?.value.info.as_ref().ok().map(|info| info.address.clone())
+        self.files
+            .as_ref()?
+            .value
+            .info
+            .as_ref()
+            .ok()
+            .map(|info| info.address.clone())
     }
 
     /// The status of the cluster at `now`.
@@ -375,7 +495,8 @@ impl Readings {
     }
 }
 
-/// Whether there is a leader that sends its log to the member at an address. Spares do not receive it.
+/// Whether there is a leader that sends its log to the member at an address. Spares do not receive
+/// it.
 fn receives_log(address: &str, status: &ClusterStatus) -> bool {
     let role = status.view.member(address).map(|member| member.role);
     status.view.leader.is_some() && matches!(role, Some(Role::Voter | Role::Standby))

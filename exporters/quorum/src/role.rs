@@ -1,7 +1,8 @@
 //! The polls of the role, what they read last, and the role's HTTP paths.
 //!
-//! Each poll runs on a thread of its own. It stores what it read in [`Readings`], assesses the cluster again, and puts
-//! the samples into the role's results. Nothing is read during a scrape, because every source can block.
+//! Each poll runs on a thread of its own. It stores what it read in [`Readings`], assesses the
+//! cluster again, and puts the samples into the role's results. Nothing is read during a scrape,
+//! because every source can block.
 
 mod http;
 mod on_demand;
@@ -51,12 +52,12 @@ pub const EXPORTERS_POLL: &str = "exporters";
 /// The poll that asks the API servers of Kubernetes.
 pub const KUBERNETES_POLL: &str = "kubernetes";
 
-/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. If an exporter does
-/// not answer, a requested round takes four deadlines. One such round may have just begun for an earlier request, so the
-/// time must be enough for two rounds.
+/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. If an
+/// exporter does not answer, a requested round takes four deadlines. One such round may have just
+/// begun for an earlier request, so the time must be enough for two rounds.
 const SAFE_TO_STOP_DEADLINES: u32 = 9;
-/// How long another exporter's request waits for a new round of probes, as a multiple of `deadline`. That exporter
-/// gives up after four.
+/// How long another exporter's request waits for a new round of probes, as a multiple of
+/// `deadline`. That exporter gives up after four.
 const PROBE_DEADLINES: u32 = 3;
 /// How long to wait until the Raft folder was read. That takes milliseconds unless the disk hangs.
 const DISK_TIMEOUT: Duration = Duration::from_millis(500);
@@ -83,7 +84,12 @@ impl Quorum {
     ///
     /// # Errors
     /// A newer version of the exporter wrote the state file.
-    pub(crate) fn new(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Quorum, Failure> {
+    pub(crate) fn new(
+        config: &Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Quorum, Failure> {
         let microk8s = Microk8s::new(root);
         let microk8s = match &config.backend_folder {
             Some(folder) => microk8s.with_backend(folder),
@@ -91,19 +97,35 @@ impl Quorum {
         };
         let (state, saved) = StateStore::load(state, root)?;
         let approved = saved.approved.into_iter();
-        let approved =
-            approved.map(|(address, at)| (address, Timestamp::at(Duration::ZERO, Duration::from_millis(at))));
+        let approved = approved.map(|(address, at)| {
+            (
+                address,
+                Timestamp::at(Duration::ZERO, Duration::from_millis(at)),
+            )
+        });
         let mut names = NodeNames::default();
-        saved.names.iter().for_each(|(address, name)| names.set(address, name));
-        let mut readings = Readings::restored(saved.was_full, ApprovedStops::restored(approved), names);
+        saved
+            .names
+            .iter()
+            .for_each(|(address, name)| names.set(address, name));
+        let mut readings =
+            Readings::restored(saved.was_full, ApprovedStops::restored(approved), names);
         let only_etcd = etcd_without_microk8s(config, root);
-        (readings.etcd.members, readings.etcd.is_without_microk8s) = (saved.etcd, only_etcd.is_some());
+        (readings.etcd.members, readings.etcd.is_without_microk8s) =
+            (saved.etcd, only_etcd.is_some());
         let name = only_etcd.filter(|_| config.cluster == Config::default().cluster);
-        let mut polls = if only_etcd.is_some() { vec![ETCD_POLL] } else { vec![DQLITE_POLL, RAFT_POLL, ETCD_POLL] };
+        let mut polls = if only_etcd.is_some() {
+            vec![ETCD_POLL]
+        } else {
+            vec![DQLITE_POLL, RAFT_POLL, ETCD_POLL]
+        };
         polls.extend(config.exporters.is_on().then_some(EXPORTERS_POLL));
         polls.extend((config.kubernetes && only_etcd.is_none()).then_some(KUBERNETES_POLL));
         let shared = Shared {
-            config: Config { cluster: name.unwrap_or(&config.cluster).to_owned(), ..config.clone() },
+            config: Config {
+                cluster: name.unwrap_or(&config.cluster).to_owned(),
+                ..config.clone()
+            },
             root: root.to_owned(),
             microk8s,
             results: Results::new(NAME, health),
@@ -112,18 +134,23 @@ impl Quorum {
             assessment: Mutex::default(),
             on_demand: OnDemandPolls::new(&polls),
         };
-        Ok(Quorum { shared: Arc::new(shared) })
+        Ok(Quorum {
+            shared: Arc::new(shared),
+        })
     }
 }
 
-/// The default name of the cluster, if this machine has no MicroK8s and has etcd, or may have one that cannot be read.
+/// The default name of the cluster, if this machine has no MicroK8s and has etcd, or may have one
+/// that cannot be read.
 fn etcd_without_microk8s(config: &Config, root: &Path) -> Option<&'static str> {
     if Microk8s::new(root).is_installed() {
         return None;
     }
     match access::Settings::find(config.etcd.as_ref(), root, &environment) {
         Ok(settings) => Some(settings.name),
-        Err(failure) => (config.etcd.is_some() || failure.kind != FailureKind::Absent).then_some(ETCD),
+        Err(failure) => {
+            (config.etcd.is_some() || failure.kind != FailureKind::Absent).then_some(ETCD)
+        }
     }
 }
 
@@ -140,10 +167,15 @@ impl Shared {
 
     fn answer_report(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
         if let Some(name) = request.query(peer_exporters::WORKER) {
-            lock(&self.readings).workers.add(name, request.peer.ip(), now);
+            lock(&self.readings)
+                .workers
+                .add(name, request.peer.ip(), now);
         }
         let fresh = request.query_decoded(peer_exporters::FRESH).is_some();
-        let version = match request.query(peer_exporters::ACCEPTS).and_then(|text| text.parse::<u32>().ok()) {
+        let version = match request
+            .query(peer_exporters::ACCEPTS)
+            .and_then(|text| text.parse::<u32>().ok())
+        {
             Some(newest) => newest.clamp(OLDEST_VERSION, VERSION),
             None if fresh => VERSION,
             None => lock(&self.readings).report_version_for(request.peer.ip()),
@@ -153,15 +185,22 @@ impl Shared {
     }
 
     fn answer_safe_to_stop(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
-        let (shared, node) = (Arc::clone(self), request.query_decoded("node").filter(|node| !node.is_empty()));
+        let (shared, node) = (
+            Arc::clone(self),
+            request
+                .query_decoded("node")
+                .filter(|node| !node.is_empty()),
+        );
         Box::pin(async move { shared.safe_to_stop(node, now).await })
     }
 
-    /// Either of the two for a client that has the cluster's key. The server has not asked it for a password.
+    /// Either of the two for a client that has the cluster's key. The server has not asked it for a
+    /// password.
     fn answer_member(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
         let secret = lock(&self.readings).secret.clone();
         let signed = secret.and_then(|secret| {
-            let challenge = secret.verify(request.uri.query()?, request.header("authorization")?)?;
+            let challenge =
+                secret.verify(request.uri.query()?, request.header("authorization")?)?;
             Some((secret, challenge))
         });
         let Some((secret, challenge)) = signed else {
@@ -179,8 +218,8 @@ impl Shared {
         })
     }
 
-    /// Assesses the cluster from the current readings, and stores the samples. Each sample is as old as the reading it
-    /// is from.
+    /// Assesses the cluster from the current readings, and stores the samples. Each sample is as
+    /// old as the reading it is from.
     pub(crate) fn assess(&self, now: Timestamp) {
         let readings = lock(&self.readings);
         let assessment = Arc::new(readings.assess(now, &self.config));
@@ -189,33 +228,83 @@ impl Shared {
             Some((taken, samples)) => self.results.put(source, item, taken, samples),
             None => self.results.clear(source, item),
         };
-        // If no member answers, the files still say who should be one. Then the samples are as old as the files.
-        let probes = readings.probes.as_ref().filter(|_| !assessment.input.peers.is_empty());
+        // If no member answers, the files still say who should be one. Then the samples are as old
+        // as the files.
+        let probes = readings
+            .probes
+            .as_ref()
+            .filter(|_| !assessment.input.peers.is_empty());
         let files = readings.files.as_ref().filter(|_| probes.is_none());
         let whole_cluster = |taken| (taken, observe::cluster(&assessment, cluster));
         let is_etcd = assessment.input.is_etcd();
-        let (members_poll, unused) = if is_etcd { (ETCD_POLL, DQLITE_POLL) } else { (DQLITE_POLL, ETCD_POLL) };
-        ["cluster", "peers"].into_iter().for_each(|item| put(unused, item, None));
+        let (members_poll, unused) = if is_etcd {
+            (ETCD_POLL, DQLITE_POLL)
+        } else {
+            (DQLITE_POLL, ETCD_POLL)
+        };
+        ["cluster", "peers"]
+            .into_iter()
+            .for_each(|item| put(unused, item, None));
         let etcd = readings.etcd.certificates.as_ref().filter(|_| is_etcd);
-        put(ETCD_POLL, "", etcd.map(|reading| (reading.taken, observe::etcd(&readings, &assessment, cluster))));
-        put(members_poll, "cluster", probes.map(|reading| whole_cluster(reading.taken)));
-        put(MICROK8S_POLL, "cluster", files.map(|reading| whole_cluster(reading.taken)));
+        put(
+            ETCD_POLL,
+            "",
+            etcd.map(|reading| {
+                (
+                    reading.taken,
+                    observe::etcd(&readings, &assessment, cluster),
+                )
+            }),
+        );
+        put(
+            members_poll,
+            "cluster",
+            probes.map(|reading| whole_cluster(reading.taken)),
+        );
+        put(
+            MICROK8S_POLL,
+            "cluster",
+            files.map(|reading| whole_cluster(reading.taken)),
+        );
         let probes = readings.probes.as_ref();
-        let peers = probes.map(|reading| (reading.taken, observe::peers(&readings, &assessment, cluster)));
+        let peers = probes.map(|reading| {
+            (
+                reading.taken,
+                observe::peers(&readings, &assessment, cluster),
+            )
+        });
         put(members_poll, "peers", peers);
         let expects_open_segment = assessment.expects_open_segment();
         let store = readings.store.as_ref();
-        let store = store.map(|reading| (reading.taken, observe::store(&reading.value, expects_open_segment, cluster)));
+        let store = store.map(|reading| {
+            (
+                reading.taken,
+                observe::store(&reading.value, expects_open_segment, cluster),
+            )
+        });
         put(RAFT_POLL, "", store);
         let files = readings.files.as_ref();
-        let files = files.map(|reading| (reading.taken, observe::files(&reading.value, &assessment, cluster)));
+        let files = files.map(|reading| {
+            (
+                reading.taken,
+                observe::files(&reading.value, &assessment, cluster),
+            )
+        });
         put(MICROK8S_POLL, "", files);
         let channel = readings.channel.as_ref();
-        let channel = channel
-            .map(|reading| (reading.taken, observe::channel(&reading.value, [cluster, readings.kind().backend()])));
+        let channel = channel.map(|reading| {
+            (
+                reading.taken,
+                observe::channel(&reading.value, [cluster, readings.kind().backend()]),
+            )
+        });
         put(SNAPD_POLL, "", channel);
         let asked = readings.kubernetes.taken();
-        put(KUBERNETES_POLL, "", asked.map(|taken| (taken, observe::kubernetes(&assessment, cluster))));
+        put(
+            KUBERNETES_POLL,
+            "",
+            asked.map(|taken| (taken, observe::kubernetes(&assessment, cluster))),
+        );
         drop(readings);
         *lock(&self.assessment) = Some(assessment);
     }
@@ -228,8 +317,12 @@ impl Shared {
     /// Writes the state file if its content changed. Blocks.
     fn save_state(&self) {
         let readings = lock(&self.readings);
-        let milliseconds = |at: &Timestamp| u64::try_from(at.monotonic.as_millis()).unwrap_or(u64::MAX);
-        let approved = readings.approved_stops().all().map(|(address, at)| (address.clone(), milliseconds(at)));
+        let milliseconds =
+            |at: &Timestamp| u64::try_from(at.monotonic.as_millis()).unwrap_or(u64::MAX);
+        let approved = readings
+            .approved_stops()
+            .all()
+            .map(|(address, at)| (address.clone(), milliseconds(at)));
         let state = SavedState {
             was_full: readings.disk_was_full(),
             approved: approved.collect(),
@@ -240,18 +333,26 @@ impl Shared {
         self.state.store(state);
     }
 
-    /// The report of this node to another exporter. With `fresh` the disk is read and the members are probed first. The leader always reads
-    /// its disk first, since the others compare their logs with it.
+    /// The report of this node to another exporter. With `fresh` the disk is read and the members
+    /// are probed first. The leader always reads its disk first, since the others compare their
+    /// logs with it.
     async fn report(&self, requested: Timestamp, fresh: bool, version: u32) -> Answer {
         let is_leader = lock(&self.readings).is_leader();
         if fresh || is_leader {
-            self.on_demand.wait(&[RAFT_POLL], requested, DISK_TIMEOUT).await;
+            self.on_demand
+                .wait(&[RAFT_POLL], requested, DISK_TIMEOUT)
+                .await;
         }
-        // The log grows while the members are probed, and a healthy voter would never match its later end.
-        let leader_index = lock(&self.readings).last_index_since(requested).filter(|_| is_leader);
+        // The log grows while the members are probed, and a healthy voter would never match its
+        // later end.
+        let leader_index = lock(&self.readings)
+            .last_index_since(requested)
+            .filter(|_| is_leader);
         if fresh {
             let timeout = PROBE_DEADLINES * self.config.deadline.get();
-            self.on_demand.wait_spaced(&[DQLITE_POLL, ETCD_POLL], requested, timeout).await;
+            self.on_demand
+                .wait_spaced(&[DQLITE_POLL, ETCD_POLL], requested, timeout)
+                .await;
         }
         let mut report = lock(&self.readings).report(requested, fresh, &self.config);
         if let (Some(disk), Some(index)) = (&mut report.disk, leader_index) {
@@ -263,23 +364,37 @@ impl Shared {
     /// Whether a node may be stopped, from readings that are no older than the request.
     async fn safe_to_stop(&self, node: Option<String>, requested: Timestamp) -> Answer {
         let Some(node) = node else {
-            return Answer::text(400, "the parameter `node` is missing: a member's id, address, host or host name\n");
+            return Answer::text(
+                400,
+                "the parameter `node` is missing: a member's id, address, host or host name\n",
+            );
         };
         let timeout = SAFE_TO_STOP_DEADLINES * self.config.deadline.get();
         let all_fresh = self.on_demand.wait_for_all(requested, timeout).await;
         // Readings that were current at the time of the request still are after the wait.
         let assessment = lock(&self.readings).assess(requested, &self.config);
-        let response = http::safe_to_stop(&node, &assessment, requested, max_age(self.config.interval.get()));
-        let response = if all_fresh { response } else { response.not_fresh() };
+        let response = http::safe_to_stop(
+            &node,
+            &assessment,
+            requested,
+            max_age(self.config.interval.get()),
+        );
+        let response = if all_fresh {
+            response
+        } else {
+            response.not_fresh()
+        };
         let response = response.with_hosts_to_upgrade(&lock(&self.readings).hosts_to_upgrade());
         if let Some(address) = &response.approved {
-            // There is no wait between the assessment and this, so of two requests at the same time the second sees the
-            // first.
+            // There is no wait between the assessment and this, so of two requests at the same time
+            // the second sees the first.
             lock(&self.readings).approve_stop(address, requested);
             self.assess(requested);
-            // The next round of these polls writes the state file. `safe-to-stop` without a running service ends after
-            // the response.
-            self.on_demand.wait(&[RAFT_POLL, ETCD_POLL], Timestamp::now(), DISK_TIMEOUT).await;
+            // The next round of these polls writes the state file. `safe-to-stop` without a running
+            // service ends after the response.
+            self.on_demand
+                .wait(&[RAFT_POLL, ETCD_POLL], Timestamp::now(), DISK_TIMEOUT)
+                .await;
         }
         response.to_http()
     }

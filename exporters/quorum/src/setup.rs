@@ -17,11 +17,17 @@ pub(crate) fn rights(root: &Path) -> Vec<Right> {
             rights.push(Right::new(format!("SupplementaryGroups={group}"), why));
         }
     }
-    for (name, file) in Distribution::installed(root).into_iter().flat_map(Distribution::credentials) {
+    for (name, file) in Distribution::installed(root)
+        .into_iter()
+        .flat_map(Distribution::credentials)
+    {
         let why = "only root may read it, and etcd answers only with its certificates";
         rights.push(Right::new(format!("LoadCredential={name}:{file}"), why));
         let why = "the service also starts without that file";
-        rights.push(Right::new(format!("SetCredential={name}:{NO_CREDENTIAL}"), why));
+        rights.push(Right::new(
+            format!("SetCredential={name}:{NO_CREDENTIAL}"),
+            why,
+        ));
     }
     rights
 }

@@ -19,9 +19,11 @@ pub struct Config {
     pub expected: Vec<String>,
     /// Pools that were removed for good and are no longer expected.
     pub forget: Vec<String>,
-    /// Pools that come and go, such as that of a USB disk. They are never missing, and their scrubs are watched.
+    /// Pools that come and go, such as that of a USB disk. They are never missing, and their scrubs
+    /// are watched.
     pub removable: Vec<String>,
-    /// What people call the bays, by the name of the slot in `/dev/disk/by-path` or by the serial number of the disk.
+    /// What people call the bays, by the name of the slot in `/dev/disk/by-path` or by the serial
+    /// number of the disk.
     pub bays: Bays,
     /// Datasets whose reads and writes are counted, with all datasets below them.
     pub dataset_io: Vec<String>,
@@ -55,11 +57,15 @@ impl Default for Config {
 const SHORT_INTERVAL: Duration = Duration::from_secs(15);
 
 impl Config {
-    /// The interval of the poll: the configured one if all pools are `settled`, otherwise a shorter one, so that the progress
-    /// of a resilver is up to date.
+    /// The interval of the poll: the configured one if all pools are `settled`, otherwise a shorter
+    /// one, so that the progress of a resilver is up to date.
     pub(crate) fn poll_interval(&self, settled: bool) -> Duration {
         let interval = self.interval.get();
-        if settled { interval } else { interval.min(SHORT_INTERVAL) }
+        if settled {
+            interval
+        } else {
+            interval.min(SHORT_INTERVAL)
+        }
     }
 
     /// Whether a pool is listed in `forget`.
@@ -86,13 +92,29 @@ mod tests {
         let config: Config = parse("zfs", text).unwrap();
         assert_eq!(config.expected, ["tank", "pool with space"]);
         assert!(config.forgets("old") && !config.forgets("tank"));
-        let times = (config.interval.get(), config.deadline.get(), config.stale_after.get());
-        assert_eq!(times, (Duration::from_secs(180), Duration::from_secs(5), Duration::from_secs(600)));
+        let times = (
+            config.interval.get(),
+            config.deadline.get(),
+            config.stale_after.get(),
+        );
+        assert_eq!(
+            times,
+            (
+                Duration::from_secs(180),
+                Duration::from_secs(5),
+                Duration::from_secs(600)
+            )
+        );
     }
 
     #[test]
     fn an_unknown_key_is_refused() {
-        let error = parse::<Config>("zfs", "\nstale-afer: 5m\n").unwrap_err().to_string();
-        assert!(error.contains("zfs:2") && error.contains("stale-after"), "{error}");
+        let error = parse::<Config>("zfs", "\nstale-afer: 5m\n")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("zfs:2") && error.contains("stale-after"),
+            "{error}"
+        );
     }
 }

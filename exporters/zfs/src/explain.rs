@@ -1,4 +1,5 @@
-//! The text of `explain zfs`: the state of every pool, from which source and how old it is, and what is missing.
+//! The text of `explain zfs`: the state of every pool, from which source and how old it is, and
+//! what is missing.
 
 mod disks;
 
@@ -26,12 +27,25 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
     let mut out = String::new();
     let pools = module(zfs, &mut out);
     let history = zfs.history();
-    for missing in zfs.expected(&history).iter().filter(|name| !pools.contains(name)) {
+    for missing in zfs
+        .expected(&history)
+        .iter()
+        .filter(|name| !pools.contains(name))
+    {
         let _ = writeln!(out, "\nPool {missing} is expected but missing.");
-        let _ = writeln!(out, "    If it was removed on purpose, list it under `zfs: forget:` in the configuration.");
-        let _ = writeln!(out, "    If it comes and goes, list it under `zfs: removable:`.");
+        let _ = writeln!(
+            out,
+            "    If it was removed on purpose, list it under `zfs: forget:` in the configuration."
+        );
+        let _ = writeln!(
+            out,
+            "    If it comes and goes, list it under `zfs: removable:`."
+        );
     }
-    for (removed, at) in history.removed().filter(|(name, _)| !pools.iter().any(|pool| pool == name)) {
+    for (removed, at) in history
+        .removed()
+        .filter(|(name, _)| !pools.iter().any(|pool| pool == name))
+    {
         let age = ago(now.unix.saturating_sub(Duration::from_secs(at)));
         let _ = writeln!(out, "\nPool {removed} was exported or destroyed {age}.");
     }
@@ -54,11 +68,25 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
 
 /// Writes the keys of `bays` that may be mistyped.
 fn unused_bays(zfs: &Zfs, pools: &[String], out: &mut String) {
-    let Some(reports) = pools.iter().map(|pool| zfs.last_report(pool)).collect::<Option<Vec<_>>>() else { return };
-    let disks: Vec<_> = reports.iter().flat_map(|report| &report.disks).map(|disk| &disk.identity).collect();
+    let Some(reports) = pools
+        .iter()
+        .map(|pool| zfs.last_report(pool))
+        .collect::<Option<Vec<_>>>()
+    else {
+        return;
+    };
+    let disks: Vec<_> = reports
+        .iter()
+        .flat_map(|report| &report.disks)
+        .map(|disk| &disk.identity)
+        .collect();
     let unused = zfs.config.bays.unused(&disks);
     if !unused.is_empty() {
-        let _ = writeln!(out, "\nThese keys of `zfs: bays:` fit no disk of a pool: {}.", listed(unused.into_iter()));
+        let _ = writeln!(
+            out,
+            "\nThese keys of `zfs: bays:` fit no disk of a pool: {}.",
+            listed(unused.into_iter())
+        );
     }
 }
 
@@ -66,7 +94,11 @@ fn unused_bays(zfs: &Zfs, pools: &[String], out: &mut String) {
 fn module(zfs: &Zfs, out: &mut String) -> Vec<String> {
     match zfs.machine.version() {
         Ok(version) => drop(writeln!(out, "OpenZFS {version} is loaded.")),
-        Err(failure) => drop(writeln!(out, "No ZFS module is loaded ({}).", failure.kind.word())),
+        Err(failure) => drop(writeln!(
+            out,
+            "No ZFS module is loaded ({}).",
+            failure.kind.word()
+        )),
     }
     match zfs.machine.pools_or_none() {
         Ok(pools) => {
@@ -82,13 +114,25 @@ fn module(zfs: &Zfs, out: &mut String) -> Vec<String> {
 
 /// Writes when the status of a pool was read, and why not if that failed.
 fn report_row(zfs: &Zfs, name: &str, rows: &[SourceReport], now: Timestamp, out: &mut String) {
-    let source = format!("from /dev/zfs by a helper process, every {}", span(zfs.pace.get()));
-    let Some(row) = rows.iter().find(|row| row.source == POOL_STATS && row.item == name) else {
+    let source = format!(
+        "from /dev/zfs by a helper process, every {}",
+        span(zfs.pace.get())
+    );
+    let Some(row) = rows
+        .iter()
+        .find(|row| row.source == POOL_STATS && row.item == name)
+    else {
         let _ = writeln!(out, "  report      not asked yet ({source})");
         return;
     };
-    let age = row.last_success.map_or_else(|| "never".to_owned(), |at| ago(now.since(at)));
-    let _ = writeln!(out, "  report      {}, last read {age} ({source})", row.state);
+    let age = row
+        .last_success
+        .map_or_else(|| "never".to_owned(), |at| ago(now.since(at)));
+    let _ = writeln!(
+        out,
+        "  report      {}, last read {age} ({source})",
+        row.state
+    );
     if let Some(since) = row.blocked_since {
         let _ = writeln!(
             out,
@@ -102,9 +146,15 @@ fn report_row(zfs: &Zfs, name: &str, rows: &[SourceReport], now: Timestamp, out:
     if row.state == "denied" {
         let _ = writeln!(out, "    {GRANT}");
     }
-    if row.last_success.is_some_and(|at| !zfs.results.is_current(POOL_STATS, at, now)) {
+    if row
+        .last_success
+        .is_some_and(|at| !zfs.results.is_current(POOL_STATS, at, now))
+    {
         let limit = span(zfs.results.lifetime(POOL_STATS));
-        let _ = writeln!(out, "    Its metrics are dropped: they are older than {limit}.");
+        let _ = writeln!(
+            out,
+            "    Its metrics are dropped: they are older than {limit}."
+        );
     }
 }
 
@@ -114,7 +164,8 @@ fn kstat_path(name: &str) -> String {
     format!("/proc/spl/kstat/zfs/{name}/")
 }
 
-/// A healthy disk writes a transaction group in seconds. After a minute it hangs, and the alert ZfsPoolStalled fires.
+/// A healthy disk writes a transaction group in seconds. After a minute it hangs, and the alert
+/// ZfsPoolStalled fires.
 const STUCK: Duration = Duration::from_secs(60);
 
 /// Writes the current state, from the kernel files.
@@ -123,20 +174,39 @@ fn live(zfs: &Zfs, name: &str, now: Timestamp, out: &mut String) {
     let from = kstat_path(name);
     match &files.state {
         Ok(word) => {
-            let unknown = word.unknown.as_ref().map(|word| format!(" (`{word}`)")).unwrap_or_default();
-            let _ = writeln!(out, "  state       {}{unknown}, just read ({from}state)", word.state.word());
+            let unknown = word
+                .unknown
+                .as_ref()
+                .map(|word| format!(" (`{word}`)"))
+                .unwrap_or_default();
+            let _ = writeln!(
+                out,
+                "  state       {}{unknown}, just read ({from}state)",
+                word.state.word()
+            );
         }
         Err(failure) => drop(writeln!(out, "  state       unknown: {failure}")),
     }
     match &files.syncing {
-        Ok(Some(time)) if time.is_zero() => drop(writeln!(out, "  writes      none in progress ({from}txgs)")),
+        Ok(Some(time)) if time.is_zero() => {
+            drop(writeln!(out, "  writes      none in progress ({from}txgs)"))
+        }
         Ok(Some(time)) if *time >= STUCK => {
             let _ = writeln!(out, "  writes      STUCK for {} ({from}txgs)", span(*time));
-            let _ =
-                writeln!(out, "    A disk neither answers nor fails. Look for it in `dmesg -T`; `zpool` may hang too.");
+            let _ = writeln!(
+                out,
+                "    A disk neither answers nor fails. Look for it in `dmesg -T`; `zpool` may hang too."
+            );
         }
-        Ok(Some(time)) => drop(writeln!(out, "  writes      in progress for {} ({from}txgs)", span(*time))),
-        Ok(None) => drop(writeln!(out, "  writes      none recorded: the pool is not open, or zfs_txg_history is 0")),
+        Ok(Some(time)) => drop(writeln!(
+            out,
+            "  writes      in progress for {} ({from}txgs)",
+            span(*time)
+        )),
+        Ok(None) => drop(writeln!(
+            out,
+            "  writes      none recorded: the pool is not open, or zfs_txg_history is 0"
+        )),
         Err(failure) => drop(writeln!(out, "  writes      unknown: {failure}")),
     }
 }
@@ -145,12 +215,24 @@ fn live(zfs: &Zfs, name: &str, now: Timestamp, out: &mut String) {
 fn reported(report: &Report, now: Timestamp, out: &mut String) {
     let pool = &report.pool;
     let conditions = evaluate(pool, Surroundings::default());
-    let holding = Condition::ALL.iter().filter(|one| conditions.get(**one) == Some(true));
-    let _ = writeln!(out, "  problems    {}", listed(holding.map(|condition| condition.word())));
+    let holding = Condition::ALL
+        .iter()
+        .filter(|one| conditions.get(**one) == Some(true));
+    let _ = writeln!(
+        out,
+        "  problems    {}",
+        listed(holding.map(|condition| condition.word()))
+    );
     match redundancy::of_pool(pool) {
-        Some(pool) if pool.remaining < 0 => drop(writeln!(out, "  redundancy  none: data is unavailable")),
+        Some(pool) if pool.remaining < 0 => {
+            drop(writeln!(out, "  redundancy  none: data is unavailable"))
+        }
         Some(pool) => {
-            let _ = writeln!(out, "  redundancy  can lose {} more (designed for {})", pool.remaining, pool.designed);
+            let _ = writeln!(
+                out,
+                "  redundancy  can lose {} more (designed for {})",
+                pool.remaining, pool.designed
+            );
         }
         None => drop(writeln!(out, "  redundancy  unknown")),
     }
@@ -174,13 +256,25 @@ fn reported(report: &Report, now: Timestamp, out: &mut String) {
         let state = vdev.state().map_or("unknown", |state| state.word());
         let _ = writeln!(out, "  damaged     {} ({state})", vdev.name);
     }
-    for vdev in pool.vdevs().filter(|vdev| vdev.incomplete && vdev.serves() == Some(true)) {
-        let has_failed =
-            report.disks.iter().zip(&report.advice).any(|(disk, advice)| disk.vdev == vdev.name && advice.has_failed);
+    for vdev in pool
+        .vdevs()
+        .filter(|vdev| vdev.incomplete && vdev.serves() == Some(true))
+    {
+        let has_failed = report
+            .disks
+            .iter()
+            .zip(&report.advice)
+            .any(|(disk, advice)| disk.vdev == vdev.name && advice.has_failed);
         let cure = if has_failed { "replaced" } else { "resilvered" };
-        let _ = writeln!(out, "  incomplete  {} (protects nothing until it is {cure})", vdev.name);
+        let _ = writeln!(
+            out,
+            "  incomplete  {} (protects nothing until it is {cure})",
+            vdev.name
+        );
     }
-    pool.vdevs().filter(|vdev| vdev.is_leaf()).for_each(|vdev| errors(vdev, out));
+    pool.vdevs()
+        .filter(|vdev| vdev.is_leaf())
+        .for_each(|vdev| errors(vdev, out));
     scan(pool, out);
     copies(pool, out);
     for foreign in &pool.foreign_layouts {
@@ -193,11 +287,21 @@ fn reported(report: &Report, now: Timestamp, out: &mut String) {
 }
 
 fn scan(pool: &Pool, out: &mut String) {
-    if let Some(scan) = pool.scan.as_ref().filter(|scan| scan.result == ScanResult::Running) {
+    if let Some(scan) = pool
+        .scan
+        .as_ref()
+        .filter(|scan| scan.result == ScanResult::Running)
+    {
         let paused = if scan.paused { ", paused" } else { "" };
         let part = scan.issued.zip(scan.total.filter(|total| *total > 0));
-        let done = part.map(|(issued, total)| format!(", {} % done", percent(issued, total))).unwrap_or_default();
-        let _ = writeln!(out, "  scan        {} running{paused}{done}", scan.function.word());
+        let done = part
+            .map(|(issued, total)| format!(", {} % done", percent(issued, total)))
+            .unwrap_or_default();
+        let _ = writeln!(
+            out,
+            "  scan        {} running{paused}{done}",
+            scan.function.word()
+        );
     }
 }
 
@@ -210,8 +314,12 @@ fn errors(disk: &Vdev, out: &mut String) {
         ("checksum", stats.checksum_errors),
         ("slow", stats.slow_ios),
     ];
-    let counted = counted.into_iter().filter_map(|(kind, count)| Some((kind, count.filter(|count| *count > 0)?)));
-    let words: Vec<_> = counted.map(|(kind, count)| format!("{count} {kind}")).collect();
+    let counted = counted
+        .into_iter()
+        .filter_map(|(kind, count)| Some((kind, count.filter(|count| *count > 0)?)));
+    let words: Vec<_> = counted
+        .map(|(kind, count)| format!("{count} {kind}"))
+        .collect();
     if !words.is_empty() {
         let _ = writeln!(out, "  errors      {}: {}", disk.name, words.join(", "));
     }
@@ -219,20 +327,37 @@ fn errors(disk: &Vdev, out: &mut String) {
 
 /// Writes the running rebuilds, removals and expansions.
 fn copies(pool: &Pool, out: &mut String) {
-    let name =
-        |id: Option<u64>| pool.tops().iter().find(|top| id.is_some() && top.id == id).map(|top| top.name.as_str());
+    let name = |id: Option<u64>| {
+        pool.tops()
+            .iter()
+            .find(|top| id.is_some() && top.id == id)
+            .map(|top| top.name.as_str())
+    };
     let moving = [("removal", &pool.removal), ("expansion", &pool.expansion)];
-    let moving = moving.into_iter().filter_map(|(what, copy)| copy.as_ref().map(|copy| (what, name(copy.vdev), copy)));
-    let rebuilds =
-        pool.tops().iter().filter_map(|top| Some(("rebuild", Some(top.name.as_str()), top.rebuild.as_ref()?)));
-    for (what, vdev, copy) in moving.chain(rebuilds).filter(|(.., copy)| copy.result == ScanResult::Running) {
-        let _ = writeln!(out, "  {what:<11} {} running{}", vdev.unwrap_or("unknown vdev"), done(copy));
+    let moving = moving
+        .into_iter()
+        .filter_map(|(what, copy)| copy.as_ref().map(|copy| (what, name(copy.vdev), copy)));
+    let rebuilds = pool
+        .tops()
+        .iter()
+        .filter_map(|top| Some(("rebuild", Some(top.name.as_str()), top.rebuild.as_ref()?)));
+    for (what, vdev, copy) in moving
+        .chain(rebuilds)
+        .filter(|(.., copy)| copy.result == ScanResult::Running)
+    {
+        let _ = writeln!(
+            out,
+            "  {what:<11} {} running{}",
+            vdev.unwrap_or("unknown vdev"),
+            done(copy)
+        );
     }
 }
 
 fn done(copy: &Copying) -> String {
     let part = copy.done.zip(copy.total.filter(|total| *total > 0));
-    part.map(|(done, total)| format!(", {} % done", percent(done, total))).unwrap_or_default()
+    part.map(|(done, total)| format!(", {} % done", percent(done, total)))
+        .unwrap_or_default()
 }
 
 /// Writes the history of the pool: its last scrub.
@@ -244,16 +369,28 @@ fn remembered(past: Option<&PoolHistory>, now: Timestamp, out: &mut String) {
     let since = |at: u64| ago(now.unix.saturating_sub(Duration::from_secs(at)));
     match &past.scrub {
         Some(scrub) => {
-            let errors = scrub.errors.map_or_else(|| "unknown".to_owned(), |errors| errors.to_string());
-            let _ = writeln!(out, "  last scrub  completed {}, errors left: {errors} (remembered)", since(scrub.end));
+            let errors = scrub
+                .errors
+                .map_or_else(|| "unknown".to_owned(), |errors| errors.to_string());
+            let _ = writeln!(
+                out,
+                "  last scrub  completed {}, errors left: {errors} (remembered)",
+                since(scrub.end)
+            );
         }
-        None => drop(writeln!(out, "  last scrub  none seen; the pool was first seen {}", since(past.first_seen))),
+        None => drop(writeln!(
+            out,
+            "  last scrub  none seen; the pool was first seen {}",
+            since(past.first_seen)
+        )),
     }
 }
 
 /// Percent, rounded down; 0 if `whole` is 0.
 fn percent(part: u64, whole: u64) -> u128 {
-    (u128::from(part) * 100).checked_div(u128::from(whole)).unwrap_or(0)
+    (u128::from(part) * 100)
+        .checked_div(u128::from(whole))
+        .unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -262,6 +399,9 @@ mod tests {
 
     #[test]
     fn a_share_is_rounded_down() {
-        assert_eq!((percent(1, 3), percent(5, 0), percent(u64::MAX, u64::MAX)), (33, 0, 100));
+        assert_eq!(
+            (percent(1, 3), percent(5, 0), percent(u64::MAX, u64::MAX)),
+            (33, 0, 100)
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`ZfsExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`ZfsExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -37,14 +38,17 @@ impl Exporter for ZfsExporter {
     /// The main function of the child process, which asks the kernel.
     const CHILD: Option<ChildMain> = Some(kernel::run_child);
 
-    /// Finds out whether the machine below `root` has ZFS. Returns the version and the pools as text.
+    /// Finds out whether the machine below `root` has ZFS. Returns the version and the pools as
+    /// text.
     ///
     /// # Errors
     /// `absent` if no module is loaded.
     fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
         let machine = Machine::new(root);
         let pools = machine.pools()?;
-        let version = machine.version().unwrap_or_else(|_| "of unknown version".into());
+        let version = machine
+            .version()
+            .unwrap_or_else(|_| "of unknown version".into());
         Ok(match pools.len() {
             0 => format!("OpenZFS {version}, no pool"),
             1 => format!("OpenZFS {version}, 1 pool ({})", pools.join(", ")),
@@ -56,7 +60,12 @@ impl Exporter for ZfsExporter {
     ///
     /// # Errors
     /// The child process cannot be started.
-    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    fn build(
+        config: &Config,
+        root: &Path,
+        state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
         let kernel = Kernel::start(&child::arguments(CHILD_VERB, root, state)?)?;
         let zfs = Zfs::new(config, root, state, health, Box::new(kernel))?;
         zfs.datasets.start(CHILD_VERB, root, state)?;
@@ -76,17 +85,21 @@ impl Role for Zfs {
     }
 
     fn polls(self: Arc<Self>) -> Vec<Poll> {
-        let Some(kernel) = lock(&self.kernel).take() else { return Vec::new() };
+        let Some(kernel) = lock(&self.kernel).take() else {
+            return Vec::new();
+        };
         let (zfs, mut poller) = (Arc::clone(&self), Poller::new(Arc::clone(&self), kernel));
         let mut polls = vec![
             Poll::on_scrape(KSTAT, move |now| zfs.scrape(now)),
-            Poll::every(self.config.interval.get(), POOL_STATS, move |now| poller.round(now))
-                // A round ends within its deadline by itself. This one is only reached if that fails.
-                .deadline(self.config.deadline.get() * 2)
-                .stale_after(self.config.stale_after.get())
-                .also_reads(arc::COUNTERS, self.config.interval.get())
-                .nudged_by(&self.nudge)
-                .paced_by(&self.pace),
+            Poll::every(self.config.interval.get(), POOL_STATS, move |now| {
+                poller.round(now)
+            })
+            // A round ends within its deadline by itself. This one is only reached if that fails.
+            .deadline(self.config.deadline.get() * 2)
+            .stale_after(self.config.stale_after.get())
+            .also_reads(arc::COUNTERS, self.config.interval.get())
+            .nudged_by(&self.nudge)
+            .paced_by(&self.pace),
         ];
         polls.extend(crate::datasets::poll(&self, Zfs::for_datasets));
         polls

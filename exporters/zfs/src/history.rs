@@ -1,6 +1,6 @@
-//! The history of the pools, which is kept over a restart because the kernel does not have it: which pools should be present,
-//! the last complete scrub (ZFS overwrites it with the next resilver or canceled scrub), which disks still have to be
-//! resilvered, and their errors and faults.
+//! The history of the pools, which is kept over a restart because the kernel does not have it:
+//! which pools should be present, the last complete scrub (ZFS overwrites it with the next resilver
+//! or canceled scrub), which disks still have to be resilvered, and their errors and faults.
 //!
 //! Pure functions; the role stores the history in the state folder.
 
@@ -25,8 +25,9 @@ mod visits;
 /// Version of the state file.
 pub const VERSION: u32 = 1;
 
-/// A pool that has been absent for this many seconds, in the boot in which it was seen, was exported or destroyed. Machines
-/// also export their pools when they shut down, but are off by then.
+/// A pool that has been absent for this many seconds, in the boot in which it was seen, was
+/// exported or destroyed. Machines also export their pools when they shut down, but are off by
+/// then.
 const REMOVED_AFTER_SECONDS: u64 = 60;
 /// How many seconds the history of a removed pool is kept: two years.
 const KEPT_SECONDS: u64 = 2 * 365 * 86_400;
@@ -61,7 +62,8 @@ pub struct PoolHistory {
     pub absent_since: Option<u64>,
     /// When it was exported or destroyed.
     pub removed: Option<u64>,
-    /// Whether it is listed in `forget` in the configuration, and was not seen since it was taken off that list.
+    /// Whether it is listed in `forget` in the configuration, and was not seen since it was taken
+    /// off that list.
     pub forgotten: bool,
     /// Whether it is listed in `removable` in the configuration.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -115,35 +117,56 @@ impl History {
 
     /// The remembered disks of all pools that were not removed.
     pub(crate) fn disks(&self) -> impl Iterator<Item = &Identity> {
-        self.pools.values().filter(|past| past.removed.is_none()).flat_map(|past| past.disks.values())
+        self.pools
+            .values()
+            .filter(|past| past.removed.is_none())
+            .flat_map(|past| past.disks.values())
     }
 
     /// The pools that were seen and should still be present.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        let expected =
-            self.pools.iter().filter(|(_, past)| !past.forgotten && !past.removable && past.removed.is_none());
+        let expected = self
+            .pools
+            .iter()
+            .filter(|(_, past)| !past.forgotten && !past.removable && past.removed.is_none());
         expected.map(|(name, _)| name.as_str())
     }
 
-    /// The pools that were exported or destroyed, with the time. Those that come and go are not among them.
+    /// The pools that were exported or destroyed, with the time. Those that come and go are not
+    /// among them.
     pub fn removed(&self) -> impl Iterator<Item = (&str, u64)> {
-        let known = self.pools.iter().filter(|(_, past)| !past.forgotten && !past.comes_and_goes());
+        let known = self
+            .pools
+            .iter()
+            .filter(|(_, past)| !past.forgotten && !past.comes_and_goes());
         known.filter_map(|(name, past)| Some((name.as_str(), past.removed?)))
     }
 
     /// Notes that a pool is present and open.
     pub fn saw(&mut self, pool: &str, present: Present<'_>) {
-        let new = || PoolHistory { first_seen: present.now, ..PoolHistory::default() };
+        let new = || PoolHistory {
+            first_seen: present.now,
+            ..PoolHistory::default()
+        };
         let past = self.pools.entry(pool.to_owned()).or_insert_with(new);
         past.boot = present.boot.map(str::to_owned);
         past.returned = past.removed.map(|_| present.now).or(past.returned);
-        (past.absent_since, past.removed, past.forgotten, past.never_open) = (None, None, false, false);
+        (
+            past.absent_since,
+            past.removed,
+            past.forgotten,
+            past.never_open,
+        ) = (None, None, false, false);
     }
 
-    /// Notes that the kernel knows a pool and has not opened it. If it disappears, its import has failed: it is as missing, removed or
-    /// unknown as it was before.
+    /// Notes that the kernel knows a pool and has not opened it. If it disappears, its import has
+    /// failed: it is as missing, removed or unknown as it was before.
     pub fn saw_unopened(&mut self, pool: &str, present: Present<'_>) {
-        let new = || PoolHistory { first_seen: present.now, never_open: true, ..PoolHistory::default() };
+        let new = || PoolHistory {
+            first_seen: present.now,
+            never_open: true,
+            ..PoolHistory::default()
+        };
         self.pools.entry(pool.to_owned()).or_insert_with(new);
     }
 
@@ -154,26 +177,38 @@ impl History {
         }
     }
 
-    /// Finds out which of the absent pools were exported or destroyed. The kernel never drops an imported pool by itself, so a
-    /// pool that disappears without a reboot was removed by somebody. Returns false until this is known for all of them.
+    /// Finds out which of the absent pools were exported or destroyed. The kernel never drops an
+    /// imported pool by itself, so a pool that disappears without a reboot was removed by somebody.
+    /// Returns false until this is known for all of them.
     pub fn miss(&mut self, present: Present<'_>) -> bool {
         let now = present.now;
         let mut decided = true;
-        self.pools.retain(|name, past| !past.never_open || present.pools.contains(name));
-        let absent = self.pools.iter_mut().filter(|(name, _)| !present.pools.contains(*name));
-        for past in absent.map(|(_, past)| past).filter(|past| past.may_be_removed(present.boot)) {
+        self.pools
+            .retain(|name, past| !past.never_open || present.pools.contains(name));
+        let absent = self
+            .pools
+            .iter_mut()
+            .filter(|(name, _)| !present.pools.contains(*name));
+        for past in absent
+            .map(|(_, past)| past)
+            .filter(|past| past.may_be_removed(present.boot))
+        {
             // The clock may have been set back.
             let since = past.absent_since.map_or(now, |since| since.min(now));
             past.absent_since = Some(since);
             past.removed = (now - since >= REMOVED_AFTER_SECONDS).then_some(since);
             decided &= past.removed.is_some();
         }
-        self.pools.retain(|_, past| past.removed.is_none_or(|at| now.saturating_sub(at) < KEPT_SECONDS));
+        self.pools.retain(|_, past| {
+            past.removed
+                .is_none_or(|at| now.saturating_sub(at) < KEPT_SECONDS)
+        });
         decided
     }
 
-    /// Updates the history of a pool from its status, and marks in the status the disks that are not resilvered yet. A renamed
-    /// pool keeps its history, and its old name is no longer expected. Another pool with an old name starts without history.
+    /// Updates the history of a pool from its status, and marks in the status the disks that are
+    /// not resilvered yet. A renamed pool keeps its history, and its old name is no longer
+    /// expected. Another pool with an old name starts without history.
     pub fn update(&mut self, name: &str, report: &mut Pool, present: Present<'_>) {
         if let Some(guid) = report.guid {
             self.identify(name, guid, present);
@@ -193,9 +228,15 @@ impl History {
             None => {}
         }
         let same = |(old, past): (&String, &PoolHistory)| {
-            (old != name && past.guid == Some(guid) && !present.pools.contains(old)).then(|| old.clone())
+            (old != name && past.guid == Some(guid) && !present.pools.contains(old))
+                .then(|| old.clone())
         };
-        if let Some(past) = self.pools.iter().find_map(same).and_then(|old| self.pools.remove(&old)) {
+        if let Some(past) = self
+            .pools
+            .iter()
+            .find_map(same)
+            .and_then(|old| self.pools.remove(&old))
+        {
             self.pools.insert(name.to_owned(), past);
         }
         self.saw(name, present);
@@ -206,40 +247,62 @@ impl History {
 }
 
 impl PoolHistory {
-    /// Whether the pool was present in this boot and is not known to be removed. If it is absent, somebody may have just
-    /// exported it.
+    /// Whether the pool was present in this boot and is not known to be removed. If it is absent,
+    /// somebody may have just exported it.
     #[must_use]
     pub fn may_be_removed(&self, boot: Option<&str>) -> bool {
         self.removed.is_none() && boot.is_some() && self.boot.as_deref() == boot
     }
 
     fn update(&mut self, report: &Pool) {
-        let finished = report.scan.as_ref().filter(|scan| scan.result == ScanResult::Finished);
+        let finished = report
+            .scan
+            .as_ref()
+            .filter(|scan| scan.result == ScanResult::Finished);
         match finished {
-            Some(scan) if scan.function == ScanFunction::Scrub && has_read_all(scan, report) => self.scrubbed(scan),
-            Some(scan) if scan.function == ScanFunction::Resilver => self.resilver = self.resilver.max(scan.end),
+            Some(scan) if scan.function == ScanFunction::Scrub && has_read_all(scan, report) => {
+                self.scrubbed(scan)
+            }
+            Some(scan) if scan.function == ScanFunction::Resilver => {
+                self.resilver = self.resilver.max(scan.end)
+            }
             _ => {}
         }
         let rebuilds = report.tops().iter().filter_map(|top| top.rebuild.as_ref());
-        let ended = rebuilds.filter(|rebuild| rebuild.result == ScanResult::Finished).filter_map(|rebuild| rebuild.end);
+        let ended = rebuilds
+            .filter(|rebuild| rebuild.result == ScanResult::Finished)
+            .filter_map(|rebuild| rebuild.end);
         self.resilver = self.resilver.max(ended.max());
     }
 
-    /// Replaces the last scrub by that of the kernel. It may be older than ours if the clock was set back.
+    /// Replaces the last scrub by that of the kernel. It may be older than ours if the clock was
+    /// set back.
     fn scrubbed(&mut self, scan: &Scan) {
         if let Some(end) = scan.end {
-            self.scrub = Some(Finished { end, start: scan.start, errors: scan.errors, repaired: scan.repaired });
+            self.scrub = Some(Finished {
+                end,
+                start: scan.start,
+                errors: scan.errors,
+                repaired: scan.repaired,
+            });
         }
     }
 }
 
-/// Whether a scrub has read all data, unlike `zpool scrub -C` and one of a range of dates. The kernel does not say so, and a complete
-/// one also reads less than was allocated at its start: not what was freed meanwhile, and not what a checkpoint holds.
+/// Whether a scrub has read all data, unlike `zpool scrub -C` and one of a range of dates. The
+/// kernel does not say so, and a complete one also reads less than was allocated at its start: not
+/// what was freed meanwhile, and not what a checkpoint holds.
 fn has_read_all(scan: &Scan, pool: &Pool) -> bool {
     /// What even an empty pool has allocated for blocks that are being freed, in bytes.
     const OVERHEAD: u64 = 4 << 20;
-    let Some((issued, total)) = scan.issued.zip(scan.total) else { return true };
+    let Some((issued, total)) = scan.issued.zip(scan.total) else {
+        return true;
+    };
     let allocated = pool.space().map_or(total, |(_, now)| now.min(total));
-    let held = pool.checkpoint.as_ref().and_then(|checkpoint| checkpoint.space).unwrap_or(0);
+    let held = pool
+        .checkpoint
+        .as_ref()
+        .and_then(|checkpoint| checkpoint.space)
+        .unwrap_or(0);
     issued.saturating_add(OVERHEAD) >= allocated.saturating_sub(held) / 5 * 4
 }

@@ -21,13 +21,23 @@ use crate::history::{History, PoolHistory};
 use crate::io::{self, slowdown::Slowdown};
 use crate::numbers::{float, part};
 
-/// The largest number of series of one pool. Further ones are counted in `gjallarhorn_series_dropped`.
+/// The largest number of series of one pool. Further ones are counted in
+/// `gjallarhorn_series_dropped`.
 const SERIES_LIMIT: usize = 50_000;
 
-/// The samples of the status `report` of the pool `name`, which was read at `now` (seconds since 1970).
+/// The samples of the status `report` of the pool `name`, which was read at `now` (seconds since
+/// 1970).
 #[must_use]
 pub fn report(name: &str, report: &Pool, conditions: &Conditions, now: u64) -> Snapshot {
-    report_with_disks(name, report, &[], &[], &Slowdown::default(), conditions, now)
+    report_with_disks(
+        name,
+        report,
+        &[],
+        &[],
+        &Slowdown::default(),
+        conditions,
+        now,
+    )
 }
 
 /// The same with the samples of its physical `disks`, the `advice` for them and their `slowdown`.
@@ -56,7 +66,8 @@ pub(crate) fn report_with_disks(
 pub struct LiveInput<'a> {
     /// Version of the loaded module, if it could be read.
     pub version: Option<&'a str>,
-    /// The pools that the kernel knows; `None` if they could not be listed. Without the module there are no pools.
+    /// The pools that the kernel knows; `None` if they could not be listed. Without the module
+    /// there are no pools.
     pub pools: Option<&'a [PoolFiles]>,
     /// The pools that should be present.
     pub expected: &'a BTreeSet<String>,
@@ -72,8 +83,9 @@ pub fn live(input: &LiveInput<'_>) -> Snapshot {
     live_with_away(input, std::iter::empty(), |_| None)
 }
 
-/// The same with the scrubs of the pools that come and go, also while they are `away`: one is imported too briefly for an alert.
-/// `failed` is the number of failed disks in the last report on a pool.
+/// The same with the scrubs of the pools that come and go, also while they are `away`: one is
+/// imported too briefly for an alert. `failed` is the number of failed disks in the last report on
+/// a pool.
 pub(crate) fn live_with_away<'a>(
     input: &LiveInput<'_>,
     away: impl Iterator<Item = (&'a str, &'a PoolHistory)>,
@@ -95,8 +107,13 @@ pub(crate) fn live_with_away<'a>(
         for files in pools {
             pool(files, input.history.pool(&files.name), &mut out);
             // After a boot this must be on the first page, where the state alone would show health.
-            let failed = failed(&files.name).unwrap_or_else(|| input.history.failed(&files.name).len());
-            out.push_some(&f::POOL_FAILED_DISKS, [&files.name], (failed > 0).then_some(failed));
+            let failed =
+                failed(&files.name).unwrap_or_else(|| input.history.failed(&files.name).len());
+            out.push_some(
+                &f::POOL_FAILED_DISKS,
+                [&files.name],
+                (failed > 0).then_some(failed),
+            );
         }
         for (name, past) in away.filter(|(name, _)| pools.iter().all(|files| files.name != *name)) {
             remembered(name, past, &mut out);
@@ -105,12 +122,15 @@ pub(crate) fn live_with_away<'a>(
     out.finish()
 }
 
-/// Whether the expected pools are present. A pool that has just disappeared was probably exported, so it has no sample until
-/// that is known.
+/// Whether the expected pools are present. A pool that has just disappeared was probably exported,
+/// so it has no sample until that is known.
 fn presence(input: &LiveInput<'_>, pools: &[PoolFiles], out: &mut SnapshotBuilder) {
     for pool in input.expected {
         let is_present = pools.iter().any(|files| files.name == *pool);
-        let is_undecided = input.history.pool(pool).is_some_and(|past| past.may_be_removed(input.boot));
+        let is_undecided = input
+            .history
+            .pool(pool)
+            .is_some_and(|past| past.may_be_removed(input.boot));
         if is_present || !is_undecided {
             out.push(&f::POOL_IMPORTED, [pool], is_present);
         }
@@ -123,7 +143,11 @@ fn pool(files: &PoolFiles, past: Option<&PoolHistory>, out: &mut SnapshotBuilder
         out.push_states(&f::POOL_STATE, [name, ""], word.state.word());
     }
     let syncing = files.syncing.as_ref().ok().copied().flatten();
-    out.push_some(&f::POOL_TXG_SYNCING_SECONDS, [name], syncing.map(|time| time.as_secs_f64()));
+    out.push_some(
+        &f::POOL_TXG_SYNCING_SECONDS,
+        [name],
+        syncing.map(|time| time.as_secs_f64()),
+    );
     if let Some(past) = past {
         remembered(name, past, out);
     }
@@ -158,9 +182,21 @@ fn pool_space(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
         out.push(&f::POOL_ALLOCATED_BYTES, [name], used);
         out.push(&f::POOL_FREE_BYTES, [name], size.saturating_sub(used));
     }
-    out.push_some(&f::POOL_AVAILABLE_BYTES, [name], pool.writable.map(|space| space.available));
-    out.push_some(&f::POOL_USABLE_BYTES, [name], pool.writable.map(|space| space.usable));
-    out.push_some(&f::POOL_FRAGMENTATION_RATIO, [name], pool.fragmentation().map(percent));
+    out.push_some(
+        &f::POOL_AVAILABLE_BYTES,
+        [name],
+        pool.writable.map(|space| space.available),
+    );
+    out.push_some(
+        &f::POOL_USABLE_BYTES,
+        [name],
+        pool.writable.map(|space| space.usable),
+    );
+    out.push_some(
+        &f::POOL_FRAGMENTATION_RATIO,
+        [name],
+        pool.fragmentation().map(percent),
+    );
     out.push_some(&f::POOL_EXPANDABLE_BYTES, [name], pool.expandable());
     if let Some(checkpoint) = &pool.checkpoint {
         out.push_some(&f::POOL_CHECKPOINT_BYTES, [name], checkpoint.space);
@@ -180,7 +216,11 @@ fn pool_protection(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
     }
     for vdev in damaged {
         let state = vdev.state().unwrap_or(VdevState::Unknown);
-        out.push(&f::VDEV_DAMAGED, [name, &vdev.name, &disk(vdev), state.word()], 1_u64);
+        out.push(
+            &f::VDEV_DAMAGED,
+            [name, &vdev.name, &disk(vdev), state.word()],
+            1_u64,
+        );
     }
 }
 
@@ -189,12 +229,17 @@ fn spares(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
         return;
     }
     for state in SpareState::ALL {
-        let count = pool.spares.iter().filter(|spare| spare_state(spare) == Some(*state)).count();
+        let count = pool
+            .spares
+            .iter()
+            .filter(|spare| spare_state(spare) == Some(*state))
+            .count();
         out.push(&f::POOL_SPARES, [name, state.word()], count);
     }
 }
 
-/// The state that `zpool status` shows. A spare in use cannot be opened a second time; its reason says that it is in use.
+/// The state that `zpool status` shows. A spare in use cannot be opened a second time; its reason
+/// says that it is in use.
 pub(crate) fn spare_state(spare: &Vdev) -> Option<SpareState> {
     Some(match (spare.state()?, spare.aux()) {
         (_, Some(Aux::Spared)) => SpareState::InUse,
@@ -204,12 +249,18 @@ pub(crate) fn spare_state(spare: &Vdev) -> Option<SpareState> {
     })
 }
 
-/// The short name of a device; without a path, the last part of its name in the pool. The guid if the name may be that of another
-/// disk by now.
+/// The short name of a device; without a path, the last part of its name in the pool. The guid if
+/// the name may be that of another disk by now.
 fn disk(vdev: &Vdev) -> String {
-    match vdev.guid.filter(|_| vdev.has_kernel_name() && vdev.serves() == Some(false) && !vdev.is_open()) {
+    match vdev
+        .guid
+        .filter(|_| vdev.has_kernel_name() && vdev.serves() == Some(false) && !vdev.is_open())
+    {
         Some(guid) => guid.to_string(),
-        None => vdev.device().unwrap_or_else(|| vdev.name.rsplit('/').next().unwrap_or_default()).to_owned(),
+        None => vdev
+            .device()
+            .unwrap_or_else(|| vdev.name.rsplit('/').next().unwrap_or_default())
+            .to_owned(),
     }
 }
 
@@ -226,13 +277,25 @@ fn vdev_samples(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
     for apart in pool.spares.iter().chain(&pool.caches) {
         one(name, apart, "", out);
     }
-    pool.caches.iter().for_each(|cache| vdev_space(name, cache, out));
+    pool.caches
+        .iter()
+        .for_each(|cache| vdev_space(name, cache, out));
 }
 
 fn vdev_protection(name: &str, top: &Vdev, out: &mut SnapshotBuilder) {
-    let redundancy = redundancy::holds_data(top).then(|| redundancy::of_top(top)).flatten();
-    out.push_some(&f::VDEV_REDUNDANCY_REMAINING, [name, &top.name], redundancy.map(|vdev| vdev.remaining));
-    out.push_some(&f::VDEV_REDUNDANCY_DESIGNED, [name, &top.name], redundancy.map(|vdev| vdev.designed));
+    let redundancy = redundancy::holds_data(top)
+        .then(|| redundancy::of_top(top))
+        .flatten();
+    out.push_some(
+        &f::VDEV_REDUNDANCY_REMAINING,
+        [name, &top.name],
+        redundancy.map(|vdev| vdev.remaining),
+    );
+    out.push_some(
+        &f::VDEV_REDUNDANCY_DESIGNED,
+        [name, &top.name],
+        redundancy.map(|vdev| vdev.designed),
+    );
 }
 
 fn vdev_space(name: &str, vdev: &Vdev, out: &mut SnapshotBuilder) {
@@ -245,7 +308,9 @@ fn vdev_space(name: &str, vdev: &Vdev, out: &mut SnapshotBuilder) {
 /// A vdev and everything below it.
 fn tree(name: &str, vdev: &Vdev, parent: &str, out: &mut SnapshotBuilder) {
     one(name, vdev, parent, out);
-    vdev.children.iter().for_each(|child| tree(name, child, &vdev.name, out));
+    vdev.children
+        .iter()
+        .for_each(|child| tree(name, child, &vdev.name, out));
 }
 
 fn one(name: &str, vdev: &Vdev, parent: &str, out: &mut SnapshotBuilder) {
@@ -272,7 +337,11 @@ fn info(name: &str, vdev: &Vdev, parent: &str, out: &mut SnapshotBuilder) {
         vdev.path.as_deref().unwrap_or_default(),
         vdev.phys_path.as_deref().unwrap_or_default(),
         parent,
-        &if vdev.is_leaf() { disk(vdev) } else { String::new() },
+        &if vdev.is_leaf() {
+            disk(vdev)
+        } else {
+            String::new()
+        },
     ];
     out.push(&f::VDEV_INFO, labels, 1_u64);
 }
@@ -294,7 +363,11 @@ fn counters(name: &str, vdev: &str, stats: &VdevStats, out: &mut SnapshotBuilder
 
 fn condition_samples(name: &str, conditions: &Conditions, out: &mut SnapshotBuilder) {
     for condition in Condition::ALL {
-        out.push_some(&f::POOL_CONDITION, [name, condition.word()], conditions.get(*condition));
+        out.push_some(
+            &f::POOL_CONDITION,
+            [name, condition.word()],
+            conditions.get(*condition),
+        );
     }
     out.push_some(&f::POOL_HEALTHY, [name], conditions.healthy());
 }

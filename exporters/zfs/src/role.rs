@@ -1,8 +1,8 @@
 //! The data that the polls of the zfs role share.
 //!
-//! Kernel files, which are read without locks, are read at each scrape. The status of each pool is read in the background
-//! through a child process, because that call can hang. No mutex is held while a file is read or the child is asked, so a
-//! device that hangs only delays the pool status.
+//! Kernel files, which are read without locks, are read at each scrape. The status of each pool is
+//! read in the background through a child process, because that call can hang. No mutex is held
+//! while a file is read or the child is asked, so a device that hangs only delays the pool status.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -125,28 +125,46 @@ struct Live {
     guid: Option<u64>,
 }
 
-/// Whether the kernel has a pool in this state open. Otherwise it goes from one word to another while it tries to open the disks.
+/// Whether the kernel has a pool in this state open. Otherwise it goes from one word to another
+/// while it tries to open the disks.
 pub(crate) fn is_open(state: PoolState) -> bool {
-    matches!(state, PoolState::Online | PoolState::Degraded | PoolState::Suspended | PoolState::Unknown)
+    matches!(
+        state,
+        PoolState::Online | PoolState::Degraded | PoolState::Suspended | PoolState::Unknown
+    )
 }
 
 impl Report {
     fn samples(&self, name: &str) -> Snapshot {
-        let Report { pool, disks, advice, slowdown, conditions, seconds, .. } = self;
+        let Report {
+            pool,
+            disks,
+            advice,
+            slowdown,
+            conditions,
+            seconds,
+            ..
+        } = self;
         observe::report_with_disks(name, pool, disks, advice, slowdown, conditions, *seconds)
     }
 
     /// Whether the state has changed since this report, or another pool has the name now.
     fn is_outdated(&self, live: Live) -> bool {
-        let state =
-            live.state.zip(self.state).is_some_and(|(now, then)| now != then && (is_open(now) || is_open(then)));
-        state || live.guid.zip(self.pool.guid).is_some_and(|(now, then)| now != then)
+        let state = live
+            .state
+            .zip(self.state)
+            .is_some_and(|(now, then)| now != then && (is_open(now) || is_open(then)));
+        state
+            || live
+                .guid
+                .zip(self.pool.guid)
+                .is_some_and(|(now, then)| now != then)
     }
 }
 
 impl Zfs {
-    /// The role for the machine below `root`. Its history is in the state folder `state`, and `kernel` asks for the pool
-    /// status.
+    /// The role for the machine below `root`. Its history is in the state folder `state`, and
+    /// `kernel` asks for the pool status.
     ///
     /// # Errors
     /// A newer version of the exporter wrote the history.
@@ -179,8 +197,21 @@ impl Zfs {
 
     /// What the datasets need of the role.
     pub(crate) fn for_datasets(&self) -> datasets::Context<'_> {
-        let Zfs { config, machine, results, boot, datasets, .. } = self;
-        datasets::Context { config, machine, results, boot: boot.as_deref(), datasets }
+        let Zfs {
+            config,
+            machine,
+            results,
+            boot,
+            datasets,
+            ..
+        } = self;
+        datasets::Context {
+            config,
+            machine,
+            results,
+            boot: boot.as_deref(),
+            datasets,
+        }
     }
 
     /// Reads the kernel files of all pools.
@@ -196,16 +227,23 @@ impl Zfs {
         if let Some(pools) = &pools {
             self.keep_only(&pools.iter().map(|files| files.name.clone()).collect());
         }
-        self.show(pools.as_deref().unwrap_or_default(), self.live_samples(pools.as_deref(), now), now);
+        self.show(
+            pools.as_deref().unwrap_or_default(),
+            self.live_samples(pools.as_deref(), now),
+            now,
+        );
         outcome
     }
 
-    /// The samples from the kernel files of the pools. `pools` is `None` if they could not be listed.
+    /// The samples from the kernel files of the pools. `pools` is `None` if they could not be
+    /// listed.
     fn live_samples(&self, pools: Option<&[PoolFiles]>, now: Timestamp) -> Snapshot {
         let version = self.machine.version().ok();
         let reports = lock(&self.reports).clone();
         let failed = |pool: &str| {
-            let report = reports.get(pool).filter(|report| report.pool.problems.is_empty())?;
+            let report = reports
+                .get(pool)
+                .filter(|report| report.pool.problems.is_empty())?;
             Some(report.advice.iter().filter(|one| one.has_failed).count())
         };
         self.results.found(version.is_some() && pools.is_some());
@@ -224,13 +262,23 @@ impl Zfs {
         observe::live_with_away(&input, history.away(now.unix.as_secs()), failed)
     }
 
-    /// Puts the `samples` of the kernel files on the page, with the reports that fit them. A report that does not fit is hidden, and the
-    /// poll starts a new round. It also does for a new pool, but not again for a pool whose status could not be read.
+    /// Puts the `samples` of the kernel files on the page, with the reports that fit them. A report
+    /// that does not fit is hidden, and the poll starts a new round. It also does for a new pool,
+    /// but not again for a pool whose status could not be read.
     ///
-    /// Another scrape may read the page at any moment, so reports are hidden before the states change, and shown after that.
+    /// Another scrape may read the page at any moment, so reports are hidden before the states
+    /// change, and shown after that.
     fn show(&self, pools: &[PoolFiles], samples: Snapshot, now: Timestamp) {
         let state = |files: &PoolFiles| files.state.as_ref().ok().map(|word| word.state);
-        let new = pools.iter().map(|files| (files.name.clone(), Live { state: state(files), guid: files.guid }));
+        let new = pools.iter().map(|files| {
+            (
+                files.name.clone(),
+                Live {
+                    state: state(files),
+                    guid: files.guid,
+                },
+            )
+        });
         let mut live = lock(&self.live);
         let (reports, asked) = (lock(&self.reports), lock(&self.asked));
         let (mut needs_round, mut fit_again) = (false, Vec::new());
@@ -241,7 +289,11 @@ impl Zfs {
                     self.results.clear(POOL_STATS, pool);
                     needs_round = true;
                 }
-                Some(report) if before.get(pool).is_none_or(|live| report.is_outdated(*live)) => {
+                Some(report)
+                    if before
+                        .get(pool)
+                        .is_none_or(|live| report.is_outdated(*live)) =>
+                {
                     fit_again.push((pool, report))
                 }
                 Some(_) => {}
@@ -250,7 +302,8 @@ impl Zfs {
         }
         self.results.put(KSTAT, "", now, samples);
         for (pool, report) in fit_again {
-            self.results.put(POOL_STATS, pool, report.taken, report.samples(pool));
+            self.results
+                .put(POOL_STATS, pool, report.taken, report.samples(pool));
         }
         if needs_round {
             self.nudge.give();
@@ -273,7 +326,8 @@ impl Zfs {
         read.collect()
     }
 
-    /// Drops the samples and reports of pools that are not present any more. `zfs_pool_imported` shows that they are missing.
+    /// Drops the samples and reports of pools that are not present any more. `zfs_pool_imported`
+    /// shows that they are missing.
     pub(crate) fn keep_only(&self, present: &BTreeSet<String>) {
         lock(&self.reports).retain(|pool, _| present.contains(pool));
         if let Some(asked) = &mut *lock(&self.asked) {
@@ -283,12 +337,18 @@ impl Zfs {
         self.results.withdraw_others(POOL_STATS, present);
     }
 
-    /// The pools that should be present: those in the configuration, and those that were seen before and are not in `forget` or
-    /// `removable`.
+    /// The pools that should be present: those in the configuration, and those that were seen
+    /// before and are not in `forget` or `removable`.
     pub(crate) fn expected(&self, history: &History) -> BTreeSet<String> {
         let named = self.config.expected.iter().map(String::as_str);
-        let seen = history.names().filter(|pool| !self.config.removable.iter().any(|name| name == pool));
-        named.chain(seen).filter(|pool| !self.config.forgets(pool)).map(str::to_owned).collect()
+        let seen = history
+            .names()
+            .filter(|pool| !self.config.removable.iter().any(|name| name == pool));
+        named
+            .chain(seen)
+            .filter(|pool| !self.config.forgets(pool))
+            .map(str::to_owned)
+            .collect()
     }
 
     /// A copy of the history of all pools.
@@ -301,8 +361,8 @@ impl Zfs {
         change(&mut lock(&self.history))
     }
 
-    /// Writes the history to disk if it differs from `before`. This is done last and without a lock, because the state folder
-    /// may be on the pool that hangs.
+    /// Writes the history to disk if it differs from `before`. This is done last and without a
+    /// lock, because the state folder may be on the pool that hangs.
     pub(crate) fn store(&self, before: &History) {
         let after = self.history();
         if *before != after
@@ -315,7 +375,8 @@ impl Zfs {
         }
     }
 
-    /// Replaces the last report on a pool. If it does not fit the state of the last scrape, the next scrape decides about it.
+    /// Replaces the last report on a pool. If it does not fit the state of the last scrape, the
+    /// next scrape decides about it.
     pub(crate) fn report(&self, pool: &str, report: Report) {
         let samples = report.samples(pool);
         let (live, taken) = (lock(&self.live), report.taken);

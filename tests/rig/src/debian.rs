@@ -1,6 +1,10 @@
-//! Fresh Debian hosts with a real systemd, as containers in a network of their own. `tests/rig/debian` has the scripts.
+//! Fresh Debian hosts with a real systemd, as containers in a network of their own.
+//! `tests/rig/debian` has the scripts.
 
-#![expect(clippy::disallowed_methods, reason = "the first process of a container is found in /proc")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the first process of a container is found in /proc"
+)]
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -30,16 +34,24 @@ pub fn switch() -> Result<Namespaces> {
     Ok(switch)
 }
 
-/// The root folder of a fresh Debian (bookworm or trixie), which is built first if it is not in the cache.
+/// The root folder of a fresh Debian (bookworm or trixie), which is built first if it is not in the
+/// cache.
 ///
 /// # Errors
 /// When it cannot be built.
 pub fn root(suite: &str) -> Result<PathBuf> {
-    let built = Program::new("build.sh", checkout().join("tests/rig/debian/build.sh")).arg(suite).run(4 * TIMEOUT)?;
-    Ok(built.lines().last().context("build.sh printed no path")?.into())
+    let built = Program::new("build.sh", checkout().join("tests/rig/debian/build.sh"))
+        .arg(suite)
+        .run(4 * TIMEOUT)?;
+    Ok(built
+        .lines()
+        .last()
+        .context("build.sh printed no path")?
+        .into())
 }
 
-/// One host, switched off when dropped. Its disk is in memory, so a power cut ends its programs but loses nothing that they wrote.
+/// One host, switched off when dropped. Its disk is in memory, so a power cut ends its programs but
+/// loses nothing that they wrote.
 #[derive(Debug)]
 pub struct Debian {
     /// `None` while it is switched off.
@@ -61,29 +73,55 @@ impl Debian {
     pub fn boot(suite: &str, name: &str, number: u8, switch: &Namespaces) -> Result<Debian> {
         let root = root(suite)?;
         let (machine, folder) = (Namespaces::new(name)?, temporary()?);
-        machine.shell(&format!("cd {} && mkdir disk && mount -t tmpfs tmpfs disk", folder.path().display()))?;
+        machine.shell(&format!(
+            "cd {} && mkdir disk && mount -t tmpfs tmpfs disk",
+            folder.path().display()
+        ))?;
         let (pid, port) = (machine.pid(), format!("port{number}"));
         switch.shell(&format!(
             "ip link add {port} type veth peer name eth0 netns {pid} && ip link set {port} master lan up"
         ))?;
-        let mut host = Debian { container: None, machine, folder, root, name: name.to_owned(), number, init: 0 };
+        let mut host = Debian {
+            container: None,
+            machine,
+            folder,
+            root,
+            name: name.to_owned(),
+            number,
+            init: 0,
+        };
         host.connect()?;
         host.switch_on()?;
         Ok(host)
     }
 
-    /// Boots it, and waits until systemd has started its services. It has no address until [`Debian::connect`].
+    /// Boots it, and waits until systemd has started its services. It has no address until
+    /// [`Debian::connect`].
     ///
     /// # Errors
     /// When systemd does not start.
     pub fn switch_on(&mut self) -> Result<()> {
-        let boot = self.machine.program(&self.name, checkout().join("tests/rig/debian/boot.sh"));
-        let container = self.container.insert(boot.arg(&self.root).arg(self.folder.path()).arg(&self.name).start()?);
+        let boot = self
+            .machine
+            .program(&self.name, checkout().join("tests/rig/debian/boot.sh"));
+        let container = self.container.insert(
+            boot.arg(&self.root)
+                .arg(self.folder.path())
+                .arg(&self.name)
+                .start()?,
+        );
         container.wait_for_line("booting", DEFAULT_TIMEOUT)?;
         let pid = container.pid();
-        self.init = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children"))?.trim().parse()?;
-        let state = || self.shell("sleep 0.3; systemctl is-system-running --wait; true").unwrap_or_default();
-        until("systemd", 2 * DEFAULT_TIMEOUT, || matches!(state().trim(), "running" | "degraded").then_some(()))
+        self.init = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children"))?
+            .trim()
+            .parse()?;
+        let state = || {
+            self.shell("sleep 0.3; systemctl is-system-running --wait; true")
+                .unwrap_or_default()
+        };
+        until("systemd", 2 * DEFAULT_TIMEOUT, || {
+            matches!(state().trim(), "running" | "degraded").then_some(())
+        })
     }
 
     /// Gives it its address and its default route, as DHCP does. The switch forwards nothing.
@@ -93,7 +131,9 @@ impl Debian {
     pub fn connect(&self) -> Result<()> {
         let address = format!("ip address add {NETWORK}.{}/24 dev eth0", self.number);
         self.machine
-            .shell(&format!("{address} && ip link set eth0 up && ip route add default via {NETWORK}.1"))
+            .shell(&format!(
+                "{address} && ip link set eth0 up && ip route add default via {NETWORK}.1"
+            ))
             .map(drop)
     }
 
@@ -104,7 +144,10 @@ impl Debian {
     pub fn shut_down(&mut self) -> Result<()> {
         // The command is ended with all other processes.
         drop(self.shell("systemctl poweroff"));
-        self.container.as_mut().context("it is switched off")?.ended(3 * DEFAULT_TIMEOUT)?;
+        self.container
+            .as_mut()
+            .context("it is switched off")?
+            .ended(3 * DEFAULT_TIMEOUT)?;
         self.cut_power()
     }
 
@@ -113,11 +156,15 @@ impl Debian {
     /// # Errors
     /// When they cannot be killed.
     pub fn cut_power(&mut self) -> Result<()> {
-        self.machine.shell("ip link set eth0 down && ip address flush dev eth0")?;
+        self.machine
+            .shell("ip link set eth0 down && ip address flush dev eth0")?;
         // All processes of the control group that `boot.sh` made, and then the group.
         let script = "cd -P \"$1/cgroup\" && echo 1 >cgroup.kill && until find \"$PWD\" -depth -type d -delete; do sleep 0.1; done";
         if let Some(_container) = self.container.take() {
-            Program::new("clean", "sh").args(["-c", script, "sh"]).arg(self.folder.path()).run(DEFAULT_TIMEOUT)?;
+            Program::new("clean", "sh")
+                .args(["-c", script, "sh"])
+                .arg(self.folder.path())
+                .run(DEFAULT_TIMEOUT)?;
         }
         Ok(())
     }
@@ -134,7 +181,9 @@ impl Debian {
     /// A line of shell on the host.
     #[must_use]
     pub fn program(&self, line: &str) -> Program {
-        Program::new(line, "env").args(self.enter().split(' ')).args(["bash", "-ec", line])
+        Program::new(line, "env")
+            .args(self.enter().split(' '))
+            .args(["bash", "-ec", line])
     }
 
     /// Runs a line of shell, and returns its output.

@@ -16,7 +16,9 @@ impl Dice {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
         self.0 ^= self.0 >> 27;
-        (self.0.wrapping_mul(0x2545_F491_4F6C_DD1D) >> 16).checked_rem(limit).unwrap_or(0)
+        (self.0.wrapping_mul(0x2545_F491_4F6C_DD1D) >> 16)
+            .checked_rem(limit)
+            .unwrap_or(0)
     }
 
     /// True with a probability of `per_mille` in 1,000.

@@ -28,8 +28,8 @@ pub struct Guest {
 pub struct Job(String);
 
 impl Guest {
-    /// Boots the guest, and builds its image first if it is not in the cache. Each of `ports` is a port of 127.0.0.1 here and
-    /// the port in the guest to which it is forwarded.
+    /// Boots the guest, and builds its image first if it is not in the cache. Each of `ports` is a
+    /// port of 127.0.0.1 here and the port in the guest to which it is forwarded.
     ///
     /// # Errors
     /// When qemu is missing, the image cannot be built, or the guest does not get ready.
@@ -50,11 +50,16 @@ impl Guest {
     /// # Errors
     /// As [`Guest::start`].
     pub fn start_with_smart_disks(ports: &[(u16, u16)]) -> Result<Self> {
-        Self::boot(rig("start").args(["--init", "systemd", "--disks", "1", "--smart"]), ports)
+        Self::boot(
+            rig("start").args(["--init", "systemd", "--disks", "1", "--smart"]),
+            ports,
+        )
     }
 
     fn boot(mut program: Program, ports: &[(u16, u16)]) -> Result<Self> {
-        let guest = Self { folder: temporary()? };
+        let guest = Self {
+            folder: temporary()?,
+        };
         for (here, there) in ports {
             program = program.arg("--port").arg(format!("{here}:{there}"));
         }
@@ -67,7 +72,10 @@ impl Guest {
     /// # Errors
     /// When it does not come back.
     pub fn reboot(&self) -> Result<()> {
-        rig("reboot").arg(self.folder.path()).run(BUILD_AND_BOOT).map(drop)
+        rig("reboot")
+            .arg(self.folder.path())
+            .run(BUILD_AND_BOOT)
+            .map(drop)
     }
 
     /// Runs a command to its end and returns its output.
@@ -107,7 +115,11 @@ impl Guest {
     /// # Errors
     /// When it cannot be started.
     pub fn spawn(&self, command: &[&str]) -> Result<Job> {
-        let name = rig("spawn").arg(self.folder.path()).arg("--").args(command).run(COMMAND)?;
+        let name = rig("spawn")
+            .arg(self.folder.path())
+            .arg("--")
+            .args(command)
+            .run(COMMAND)?;
         Ok(Job(name.trim().to_owned()))
     }
 
@@ -117,7 +129,12 @@ impl Guest {
     /// When it fails, with its output, or takes longer than `timeout`.
     pub fn wait(&self, job: &Job, timeout: Duration) -> Result<String> {
         let limit = timeout.as_secs().to_string();
-        rig("wait").arg("--timeout").arg(limit).arg(self.folder.path()).arg(&job.0).run(timeout * 2)
+        rig("wait")
+            .arg("--timeout")
+            .arg(limit)
+            .arg(self.folder.path())
+            .arg(&job.0)
+            .run(timeout * 2)
     }
 
     /// Copies a file into the guest with its permissions.
@@ -125,7 +142,12 @@ impl Guest {
     /// # Errors
     /// When it cannot be read here or written in the guest.
     pub fn put(&self, file: &Path, there: &str) -> Result<()> {
-        rig("put").arg(self.folder.path()).arg(file).arg(there).run(COMMAND).map(drop)
+        rig("put")
+            .arg(self.folder.path())
+            .arg(file)
+            .arg(there)
+            .run(COMMAND)
+            .map(drop)
     }
 
     /// Checks that the guest's kernel had no oops, failed assertion or lock-up.
@@ -134,7 +156,10 @@ impl Guest {
     /// With the lines of the kernel log.
     pub fn no_kernel_fault(&self) -> Result<()> {
         let found = rig("faults").arg(self.folder.path()).run(COMMAND)?;
-        ensure!(found.trim().is_empty(), "the guest's kernel failed:\n{found}");
+        ensure!(
+            found.trim().is_empty(),
+            "the guest's kernel failed:\n{found}"
+        );
         Ok(())
     }
 

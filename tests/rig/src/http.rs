@@ -32,7 +32,10 @@ impl Reply {
     /// The value of one header, named in lower case.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
-        self.headers.iter().find(|(key, _)| key == name).map(|(_, value)| value.as_str())
+        self.headers
+            .iter()
+            .find(|(key, _)| key == name)
+            .map(|(_, value)| value.as_str())
     }
 }
 
@@ -54,7 +57,8 @@ pub fn post(url: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<Reply> {
     send("POST", url, &all, body)
 }
 
-/// Sends a request with any method, with these headers and `Host`, `Connection` and `Content-Length`.
+/// Sends a request with any method, with these headers and `Host`, `Connection` and
+/// `Content-Length`.
 ///
 /// # Errors
 /// When there is no valid response from `url`.
@@ -68,8 +72,11 @@ pub fn send(method: &str, url: &str, headers: &[(&str, &str)], body: &[u8]) -> R
         head.push_str(&format!("Content-Length: {}\r\n", body.len()));
     }
     let mut stream = connect(host)?;
-    stream.write_all(format!("{head}\r\n").as_bytes()).context("send the head")?;
-    // A server may respond before it has read the whole body. Then its response counts, not the failed write.
+    stream
+        .write_all(format!("{head}\r\n").as_bytes())
+        .context("send the head")?;
+    // A server may respond before it has read the whole body. Then its response counts, not the
+    // failed write.
     let sent = stream.write_all(body);
     receive(&mut stream).or_else(|error| sent.context("send the body").and(Err(error)))
 }
@@ -96,7 +103,9 @@ pub fn receive(stream: &mut TcpStream) -> Result<Reply> {
 }
 
 fn split(url: &str) -> Result<(&str, &str)> {
-    let rest = url.strip_prefix("http://").with_context(|| format!("not a plain http address: {url}"))?;
+    let rest = url
+        .strip_prefix("http://")
+        .with_context(|| format!("not a plain http address: {url}"))?;
     Ok(match rest.find('/') {
         Some(slash) => (&rest[..slash], &rest[slash..]),
         None => (rest, "/"),
@@ -104,27 +113,45 @@ fn split(url: &str) -> Result<(&str, &str)> {
 }
 
 fn parse(bytes: &[u8]) -> Result<Reply> {
-    let end = bytes.windows(4).position(|four| four == b"\r\n\r\n").context("the response has no complete header")?;
+    let end = bytes
+        .windows(4)
+        .position(|four| four == b"\r\n\r\n")
+        .context("the response has no complete header")?;
     let head = String::from_utf8_lossy(&bytes[..end]);
     let mut lines = head.split("\r\n");
     let first = lines.next().unwrap_or_default();
-    let status =
-        first.split(' ').nth(1).and_then(|code| code.parse().ok()).with_context(|| format!("no status: {first}"))?;
+    let status = first
+        .split(' ')
+        .nth(1)
+        .and_then(|code| code.parse().ok())
+        .with_context(|| format!("no status: {first}"))?;
     let headers: Vec<(String, String)> = lines
         .filter_map(|line| line.split_once(':'))
         .map(|(name, value)| (name.to_ascii_lowercase(), value.trim().to_owned()))
         .collect();
-    let chunked =
-        headers.iter().any(|(name, value)| name == "transfer-encoding" && value.eq_ignore_ascii_case("chunked"));
+    let chunked = headers
+        .iter()
+        .any(|(name, value)| name == "transfer-encoding" && value.eq_ignore_ascii_case("chunked"));
     let body = &bytes[end + 4..];
-    let body = if chunked { unchunk(body)? } else { body.to_vec() };
-    Ok(Reply { status, headers, body })
+    let body = if chunked {
+        unchunk(body)?
+    } else {
+        body.to_vec()
+    };
+    Ok(Reply {
+        status,
+        headers,
+        body,
+    })
 }
 
 fn unchunk(mut rest: &[u8]) -> Result<Vec<u8>> {
     let mut body = Vec::new();
     loop {
-        let line = rest.windows(2).position(|two| two == b"\r\n").context("chunk without a size")?;
+        let line = rest
+            .windows(2)
+            .position(|two| two == b"\r\n")
+            .context("chunk without a size")?;
         let digits = String::from_utf8_lossy(&rest[..line]);
         let size = usize::from_str_radix(digits.split(';').next().unwrap_or_default().trim(), 16)
             .context("size of a chunk")?;
@@ -160,6 +187,9 @@ mod tests {
     #[test]
     fn headers_are_found_in_lower_case() {
         let reply = parse(b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: 3\r\n\r\n").unwrap();
-        assert_eq!((reply.status, reply.header("retry-after")), (429, Some("3")));
+        assert_eq!(
+            (reply.status, reply.header("retry-after")),
+            (429, Some("3"))
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! A real API server of Kubernetes with its etcd. No controller changes what a test writes, unless the test starts them.
+//! A real API server of Kubernetes with its etcd. No controller changes what a test writes, unless
+//! the test starts them.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -36,7 +37,8 @@ impl ApiServer {
         Self::start_with(|_| Ok(Vec::new()))
     }
 
-    /// The same with further flags. `prepare` returns them, and may write files into the server's folder.
+    /// The same with further flags. `prepare` returns them, and may write files into the server's
+    /// folder.
     ///
     /// # Errors
     /// Those of [`ApiServer::start`] and of `prepare`.
@@ -46,9 +48,16 @@ impl ApiServer {
         let port = free_port()?;
         let (etcd, store) = start_etcd(folder.path())?;
         let server = start_server(folder.path(), port, &store, &flags)?;
-        let started = Self { _server: server, _etcd: etcd, folder, port };
+        let started = Self {
+            _server: server,
+            _etcd: etcd,
+            folder,
+            port,
+        };
         std::fs::write(started.kubeconfig(), kubeconfig(started.folder(), port))?;
-        until("the API server to be ready", DOWNLOAD, || started.shell("kubectl get --raw /readyz").ok())?;
+        until("the API server to be ready", DOWNLOAD, || {
+            started.shell("kubectl get --raw /readyz").ok()
+        })?;
         Ok(started)
     }
 
@@ -70,13 +79,18 @@ impl ApiServer {
         self.folder().join("admin")
     }
 
-    /// Starts the controllers. They make a service account in each namespace, and delete a namespace with everything in it.
+    /// Starts the controllers. They make a service account in each namespace, and delete a
+    /// namespace with everything in it.
     ///
     /// # Errors
     /// When the program cannot be had or does not get ready.
     pub fn start_controllers(&self) -> Result<Running> {
-        let controllers = program("kube-controller-manager").args(["--leader-elect=false", "--secure-port=0"]);
-        let mut controllers = controllers.arg("--kubeconfig").arg(self.kubeconfig()).start()?;
+        let controllers =
+            program("kube-controller-manager").args(["--leader-elect=false", "--secure-port=0"]);
+        let mut controllers = controllers
+            .arg("--kubeconfig")
+            .arg(self.kubeconfig())
+            .start()?;
         controllers.wait_for_line("all resource monitors have synced", DEFAULT_TIMEOUT)?;
         Ok(controllers)
     }
@@ -86,8 +100,12 @@ impl ApiServer {
     pub fn like_a_pod(&self, name: &str, path: &str) -> Program {
         let script = "mount -t tmpfs tmpfs /run && account=/run/secrets/kubernetes.io/serviceaccount && mkdir -p $account &&
                       cp certificates/apiserver.crt $account/ca.crt && printf admin-token >$account/token && exec \"$0\" \"$@\"";
-        let program = Program::new(name, "unshare").args(["--mount", "sh", "-c", script, path]).within(self.folder());
-        program.env("KUBERNETES_SERVICE_HOST", "127.0.0.1").env("KUBERNETES_SERVICE_PORT", self.port.to_string())
+        let program = Program::new(name, "unshare")
+            .args(["--mount", "sh", "-c", script, path])
+            .within(self.folder());
+        program
+            .env("KUBERNETES_SERVICE_HOST", "127.0.0.1")
+            .env("KUBERNETES_SERVICE_PORT", self.port.to_string())
     }
 
     /// Runs shell commands as the administrator of the cluster does, and returns their output.
@@ -95,9 +113,15 @@ impl ApiServer {
     /// # Errors
     /// When one fails, with the output.
     pub fn shell(&self, commands: &str) -> Result<String> {
-        let kubectl = format!("kubectl() {{ '{}' kubectl \"$@\"; }}\n", checkout().join(CONDA).display());
+        let kubectl = format!(
+            "kubectl() {{ '{}' kubectl \"$@\"; }}\n",
+            checkout().join(CONDA).display()
+        );
         let shell = Program::new("kubectl", "bash").args(["-euc", &(kubectl + commands)]);
-        shell.env("KUBECONFIG", self.kubeconfig()).within(self.folder()).run(DOWNLOAD)
+        shell
+            .env("KUBECONFIG", self.kubeconfig())
+            .within(self.folder())
+            .run(DOWNLOAD)
     }
 
     /// Creates or changes objects, written as YAML.
@@ -106,16 +130,21 @@ impl ApiServer {
     /// When the API server refuses one, with its reason.
     pub fn apply(&self, objects: &str) -> Result<()> {
         std::fs::write(self.folder().join("objects.yaml"), objects)?;
-        self.shell("kubectl apply --server-side --force-conflicts -f objects.yaml").map(drop)
+        self.shell("kubectl apply --server-side --force-conflicts -f objects.yaml")
+            .map(drop)
     }
 
-    /// Defines the kinds of objects of Velero and of the CSI snapshot controller, as these projects do.
+    /// Defines the kinds of objects of Velero and of the CSI snapshot controller, as these projects
+    /// do.
     ///
     /// # Errors
     /// When their definitions cannot be had.
     pub fn define_backups(&self) -> Result<()> {
         let folder = crate::peer::provide("manifests.sh", &[])?;
-        self.shell(&format!("kubectl apply --server-side -f '{folder}/backups'\n{DEFINED}")).map(drop)
+        self.shell(&format!(
+            "kubectl apply --server-side -f '{folder}/backups'\n{DEFINED}"
+        ))
+        .map(drop)
     }
 }
 
@@ -127,11 +156,27 @@ fn program(name: &str) -> Program {
 
 /// An etcd that keeps its data in `folder`, and its address.
 fn start_etcd(folder: &Path) -> Result<(Running, String)> {
-    let [address, peer] = [free_port()?, free_port()?].map(|port| format!("http://127.0.0.1:{port}"));
-    let etcd = program("etcd").arg("--unsafe-no-fsync").arg("--data-dir").arg(folder.join("etcd"));
-    let etcd = etcd.args(["--listen-client-urls", &address, "--advertise-client-urls", &address]);
-    let etcd = etcd.args(["--listen-peer-urls", &peer, "--initial-advertise-peer-urls", &peer]);
-    let mut etcd = etcd.args(["--initial-cluster", &format!("default={peer}")]).start()?;
+    let [address, peer] =
+        [free_port()?, free_port()?].map(|port| format!("http://127.0.0.1:{port}"));
+    let etcd = program("etcd")
+        .arg("--unsafe-no-fsync")
+        .arg("--data-dir")
+        .arg(folder.join("etcd"));
+    let etcd = etcd.args([
+        "--listen-client-urls",
+        &address,
+        "--advertise-client-urls",
+        &address,
+    ]);
+    let etcd = etcd.args([
+        "--listen-peer-urls",
+        &peer,
+        "--initial-advertise-peer-urls",
+        &peer,
+    ]);
+    let mut etcd = etcd
+        .args(["--initial-cluster", &format!("default={peer}")])
+        .start()?;
     etcd.wait_for_http(&format!("{address}/health"), 200, DOWNLOAD)?;
     Ok((etcd, address))
 }
@@ -139,7 +184,13 @@ fn start_etcd(folder: &Path) -> Result<(Running, String)> {
 fn start_server(folder: &Path, port: u16, store: &str, flags: &[String]) -> Result<Running> {
     let path = |name: &str| folder.join(name).display().to_string();
     let key = path("tokens.key");
-    let openssl = Program::new("openssl", "openssl").args(["ecparam", "-name", "prime256v1", "-genkey", "-noout"]);
+    let openssl = Program::new("openssl", "openssl").args([
+        "ecparam",
+        "-name",
+        "prime256v1",
+        "-genkey",
+        "-noout",
+    ]);
     openssl.args(["-out", &key]).run(DEFAULT_TIMEOUT)?;
     std::fs::write(folder.join("users.csv"), ADMINISTRATOR)?;
     let server = program("kube-apiserver").args([

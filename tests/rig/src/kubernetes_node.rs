@@ -1,4 +1,5 @@
-//! A real node of Kubernetes that runs pods, started by `tests/rig/kubernetes/node.sh`. It has a network of its own.
+//! A real node of Kubernetes that runs pods, started by `tests/rig/kubernetes/node.sh`. It has a
+//! network of its own.
 
 #![expect(clippy::disallowed_methods, reason = "the node's files are here")]
 
@@ -38,7 +39,9 @@ impl Node {
     pub fn start() -> Result<Self> {
         let folder = temporary()?;
         // Even if the test is killed, the node ends and removes its control groups.
-        let program = Program::new("node.sh", "setpriv").args(["--pdeathsig", "TERM"]).arg(checkout().join(SCRIPT));
+        let program = Program::new("node.sh", "setpriv")
+            .args(["--pdeathsig", "TERM"])
+            .arg(checkout().join(SCRIPT));
         let mut running = program.arg("start").arg(folder.path()).start()?;
         running.wait_for_line("ready", START)?;
         Ok(Self { running, folder })
@@ -55,7 +58,10 @@ impl Node {
     /// # Errors
     /// When one fails, with the output.
     pub fn shell(&self, commands: &str) -> Result<String> {
-        self.program("bash").args(["-euo", "pipefail", "-c", commands]).within(&checkout()).run(COMMAND)
+        self.program("bash")
+            .args(["-euo", "pipefail", "-c", commands])
+            .within(&checkout())
+            .run(COMMAND)
     }
 
     /// Creates or changes objects, written as YAML.
@@ -65,7 +71,10 @@ impl Node {
     pub fn apply(&self, objects: &str) -> Result<String> {
         let file = self.folder.path().join("objects.yaml");
         std::fs::write(&file, objects)?;
-        self.shell(&format!("kubectl apply --server-side --force-conflicts -f '{}'", file.display()))
+        self.shell(&format!(
+            "kubectl apply --server-side --force-conflicts -f '{}'",
+            file.display()
+        ))
     }
 
     /// Makes an image of a program with its libraries, and the content of the folder `files`.
@@ -73,7 +82,11 @@ impl Node {
     /// # Errors
     /// When a file is missing.
     pub fn add_image(&self, name: &str, program: &Path, files: Option<&Path>) -> Result<()> {
-        let script = script().arg("image").arg(self.folder.path()).arg(name).arg(program);
+        let script = script()
+            .arg("image")
+            .arg(self.folder.path())
+            .arg(name)
+            .arg(program);
         script.args(files).run(COMMAND).map(drop)
     }
 
@@ -85,8 +98,15 @@ impl Node {
         let version = env!("CARGO_PKG_VERSION");
         for program in ["gjallarhorn-exporter", "gjallarhorn-router"] {
             let file = checkout().join(format!("dist/{program}_{version}.oci.tar"));
-            ensure!(file.is_file(), "{} is missing; run: make package", file.display());
-            self.shell(&format!("ctr --namespace k8s.io images import '{}'", file.display()))?;
+            ensure!(
+                file.is_file(),
+                "{} is missing; run: make package",
+                file.display()
+            );
+            self.shell(&format!(
+                "ctr --namespace k8s.io images import '{}'",
+                file.display()
+            ))?;
         }
         Ok(())
     }
@@ -95,9 +115,15 @@ impl Node {
     ///
     /// # Errors
     /// That of the function.
-    pub fn in_network<T: Send + 'static>(&self, function: impl FnOnce() -> Result<T> + Send + 'static) -> Result<T> {
-        let pid = std::fs::read_to_string(self.folder.path().join("pid"))?.trim().parse()?;
-        let thread = std::thread::spawn(move || Namespaces::enter_network(pid).and_then(|()| function()));
+    pub fn in_network<T: Send + 'static>(
+        &self,
+        function: impl FnOnce() -> Result<T> + Send + 'static,
+    ) -> Result<T> {
+        let pid = std::fs::read_to_string(self.folder.path().join("pid"))?
+            .trim()
+            .parse()?;
+        let thread =
+            std::thread::spawn(move || Namespaces::enter_network(pid).and_then(|()| function()));
         thread.join().ok().context("the function panicked")?
     }
 }

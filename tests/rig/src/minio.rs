@@ -43,15 +43,31 @@ impl Minio {
     /// When the program cannot be had or does not get ready.
     pub fn start() -> Result<Self> {
         let (folder, port) = (temporary()?, free_port()?);
-        Ok(Self { running: Self::serve(&folder, port)?, folder, port })
+        Ok(Self {
+            running: Self::serve(&folder, port)?,
+            folder,
+            port,
+        })
     }
 
     fn serve(folder: &TempDir, port: u16) -> Result<Running> {
-        let program = Program::new("minio", checkout().join(SCRIPT)).args(["minio", "server", "--address"]);
-        let program = program.arg(format!("127.0.0.1:{port}")).arg(folder.path().join("data"));
-        let program = program.env("MINIO_ROOT_USER", ADMINISTRATOR.0).env("MINIO_ROOT_PASSWORD", ADMINISTRATOR.1);
-        let mut running = program.env("MINIO_UPDATE", "off").env("MINIO_BROWSER", "off").start()?;
-        running.wait_for_http(&format!("http://127.0.0.1:{port}/minio/health/ready"), 200, DOWNLOAD)?;
+        let program =
+            Program::new("minio", checkout().join(SCRIPT)).args(["minio", "server", "--address"]);
+        let program = program
+            .arg(format!("127.0.0.1:{port}"))
+            .arg(folder.path().join("data"));
+        let program = program
+            .env("MINIO_ROOT_USER", ADMINISTRATOR.0)
+            .env("MINIO_ROOT_PASSWORD", ADMINISTRATOR.1);
+        let mut running = program
+            .env("MINIO_UPDATE", "off")
+            .env("MINIO_BROWSER", "off")
+            .start()?;
+        running.wait_for_http(
+            &format!("http://127.0.0.1:{port}/minio/health/ready"),
+            200,
+            DOWNLOAD,
+        )?;
         Ok(running)
     }
 
@@ -78,7 +94,8 @@ impl Minio {
         format!("http://127.0.0.1:{}", self.port)
     }
 
-    /// Runs shell commands in a folder of their own, with the client `mc` and its alias `minio` for the administrator.
+    /// Runs shell commands in a folder of their own, with the client `mc` and its alias `minio` for
+    /// the administrator.
     ///
     /// # Errors
     /// When one fails, with the output.
@@ -87,8 +104,14 @@ impl Minio {
     }
 
     fn client(&self, commands: &str) -> Program {
-        let mc = format!("mc() {{ '{}' mc --config-dir mc \"$@\"; }}\n", checkout().join(SCRIPT).display());
-        let alias = format!("http://{}:{}@127.0.0.1:{}", ADMINISTRATOR.0, ADMINISTRATOR.1, self.port);
+        let mc = format!(
+            "mc() {{ '{}' mc --config-dir mc \"$@\"; }}\n",
+            checkout().join(SCRIPT).display()
+        );
+        let alias = format!(
+            "http://{}:{}@127.0.0.1:{}",
+            ADMINISTRATOR.0, ADMINISTRATOR.1, self.port
+        );
         let shell = Program::new("mc", "bash").args(["-euc", &(mc + commands)]);
         shell.env("MC_HOST_minio", alias).within(self.folder.path())
     }
@@ -100,17 +123,30 @@ impl Minio {
     pub fn requests(&self, work: impl FnOnce() -> Result<()>) -> Result<Vec<Request>> {
         let script = checkout().join(SCRIPT).display().to_string();
         // In place of the shell, so that it ends with this value.
-        let mut trace = self.client(&format!("exec '{script}' mc --config-dir mc admin trace --json minio")).start()?;
+        let mut trace = self
+            .client(&format!(
+                "exec '{script}' mc --config-dir mc admin trace --json minio"
+            ))
+            .start()?;
         // These buckets do not exist: a request for one marks a place in the trace.
         let mark = |bucket: &str| self.shell(&format!("mc ls minio/{bucket} || true"));
         until("the trace of the requests", DEFAULT_TIMEOUT, || {
-            mark("begin").ok().filter(|_| trace.log().contains("/begin/"))
+            mark("begin")
+                .ok()
+                .filter(|_| trace.log().contains("/begin/"))
         })?;
         work()?;
         mark("end")?;
         trace.wait_for_line("/end/", DEFAULT_TIMEOUT)?;
         let log = trace.log();
-        let lines = log.lines().take_while(|line| !line.contains("/end/")).filter(|line| !line.contains("/begin/"));
-        lines.map(|line| serde_json::from_str(line).with_context(|| format!("read the request {line}"))).collect()
+        let lines = log
+            .lines()
+            .take_while(|line| !line.contains("/end/"))
+            .filter(|line| !line.contains("/begin/"));
+        lines
+            .map(|line| {
+                serde_json::from_str(line).with_context(|| format!("read the request {line}"))
+            })
+            .collect()
     }
 }

@@ -1,7 +1,8 @@
 //! The network and mount namespace of a host. A sleeping process keeps them open.
 //!
-//! They have no name: when the last process in them ends, the kernel removes them with all addresses and mounts. It
-//! also kills each process that is started here when the thread that started it ends, for whatever reason.
+//! They have no name: when the last process in them ends, the kernel removes them with all
+//! addresses and mounts. It also kills each process that is started here when the thread that
+//! started it ends, for whatever reason.
 
 #![expect(clippy::disallowed_methods, reason = "a namespace is a file")]
 
@@ -39,7 +40,9 @@ impl Namespaces {
             line,
         ]);
         let mut holder = program.start()?;
-        holder.wait_for_line("open", DEFAULT_TIMEOUT).context("creating namespaces needs root, unshare and ip")?;
+        holder
+            .wait_for_line("open", DEFAULT_TIMEOUT)
+            .context("creating namespaces needs root, unshare and ip")?;
         Ok(Self { holder })
     }
 
@@ -53,7 +56,9 @@ impl Namespaces {
     #[must_use]
     pub fn program(&self, name: &str, path: impl AsRef<OsStr>) -> Program {
         let pid = self.pid().to_string();
-        killed_with_parent(name).args(["nsenter", "--target", &pid, "--net", "--mount", "--"]).arg(path)
+        killed_with_parent(name)
+            .args(["nsenter", "--target", &pid, "--net", "--mount", "--"])
+            .arg(path)
     }
 
     /// Runs a shell command in them and returns its output.
@@ -61,14 +66,20 @@ impl Namespaces {
     /// # Errors
     /// When it fails; the error has its output.
     pub fn shell(&self, line: &str) -> Result<String> {
-        self.program("sh", "sh").args(["-c", line]).run(DEFAULT_TIMEOUT).with_context(|| line.to_owned())
+        self.program("sh", "sh")
+            .args(["-c", line])
+            .run(DEFAULT_TIMEOUT)
+            .with_context(|| line.to_owned())
     }
 
     /// The path from outside for a path in them; it includes their mounts.
     #[must_use]
     pub fn outside_path(&self, path: &Path) -> PathBuf {
         let relative = path.strip_prefix("/").unwrap_or(path);
-        Path::new("/proc").join(self.pid().to_string()).join("root").join(relative)
+        Path::new("/proc")
+            .join(self.pid().to_string())
+            .join("root")
+            .join(relative)
     }
 
     /// Starts a server of the test in their network.
@@ -78,7 +89,8 @@ impl Namespaces {
     pub fn beside<T: Send>(&self, start: impl FnOnce() -> Result<T> + Send) -> Result<T> {
         let pid = self.pid();
         let entered = move || Namespaces::enter_network(pid).and_then(|()| start());
-        std::thread::scope(|scope| scope.spawn(entered).join()).map_err(|_| anyhow!("the server panicked"))?
+        std::thread::scope(|scope| scope.spawn(entered).join())
+            .map_err(|_| anyhow!("the server panicked"))?
     }
 
     /// Moves the calling thread into the network namespace of a process. It cannot return.

@@ -1,4 +1,5 @@
-//! Programs of other projects. They are not installed, but unpacked into the cache by the scripts in `tests/rig/peers`.
+//! Programs of other projects. They are not installed, but unpacked into the cache by the scripts
+//! in `tests/rig/peers`.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -16,8 +17,14 @@ const DOWNLOAD: Duration = Duration::from_secs(3600);
 /// # Errors
 /// When the program cannot be downloaded.
 pub fn provide(script: &str, args: &[&str]) -> Result<String> {
-    let output = Program::new(script, checkout().join("tests/rig/peers").join(script)).args(args).run(DOWNLOAD)?;
-    Ok(output.lines().last().with_context(|| format!("{script} printed no path"))?.to_owned())
+    let output = Program::new(script, checkout().join("tests/rig/peers").join(script))
+        .args(args)
+        .run(DOWNLOAD)?;
+    Ok(output
+        .lines()
+        .last()
+        .with_context(|| format!("{script} printed no path"))?
+        .to_owned())
 }
 
 /// The path in an environment variable, for a program that is in no package.
@@ -26,7 +33,9 @@ pub fn provide(script: &str, args: &[&str]) -> Result<String> {
 /// When the variable is not set.
 pub fn given(variable: &str) -> Result<String> {
     let path = std::env::var_os(variable).and_then(|path| path.into_string().ok());
-    path.with_context(|| format!("{variable} is not set; tests/rig/peers/README.md says what it names"))
+    path.with_context(|| {
+        format!("{variable} is not set; tests/rig/peers/README.md says what it names")
+    })
 }
 
 /// An unpacked package.
@@ -53,6 +62,8 @@ impl Package {
     #[must_use]
     pub fn libraries(&self) -> String {
         let arch = format!("{}-linux-gnu", std::env::consts::ARCH);
-        ["usr/lib", "lib"].map(|folder| self.0.join(folder).join(&arch).display().to_string()).join(":")
+        ["usr/lib", "lib"]
+            .map(|folder| self.0.join(folder).join(&arch).display().to_string())
+            .join(":")
     }
 }

@@ -1,5 +1,6 @@
-//! Forwards a loopback port of this machine to a port of a host, so that a test or Prometheus can reach a program there
-//! even while the host is disconnected from the network. [`HostPort`] forwards in the other direction.
+//! Forwards a loopback port of this machine to a port of a host, so that a test or Prometheus can
+//! reach a program there even while the host is disconnected from the network. [`HostPort`]
+//! forwards in the other direction.
 
 use std::io;
 use std::net::{Ipv4Addr, Shutdown, TcpListener, TcpStream};
@@ -24,13 +25,16 @@ impl PortForward {
     /// # Errors
     /// When there is no free port.
     pub fn start(host: &Namespaces, host_port: u16) -> Result<Self> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).context("bind a loopback port")?;
+        let listener =
+            TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).context("bind a loopback port")?;
         let port = listener.local_addr()?.port();
         let stopped = Arc::new(AtomicBool::new(false));
         let (pid, stop) = (host.pid(), Arc::clone(&stopped));
-        // The listener stays in the network where it was bound. New connections of this thread are made in the host's
-        // network.
-        std::thread::spawn(move || Namespaces::enter_network(pid).map(|()| serve(&listener, host_port, &stop)));
+        // The listener stays in the network where it was bound. New connections of this thread are
+        // made in the host's network.
+        std::thread::spawn(move || {
+            Namespaces::enter_network(pid).map(|()| serve(&listener, host_port, &stop))
+        });
         Ok(Self { port, stopped })
     }
 
@@ -48,7 +52,8 @@ impl Drop for PortForward {
     }
 }
 
-/// A port on all addresses of a host, forwarded to a loopback port of this machine. It is closed when this is dropped.
+/// A port on all addresses of a host, forwarded to a loopback port of this machine. It is closed
+/// when this is dropped.
 #[derive(Debug)]
 pub struct HostPort {
     /// The socket that listens. Only a stream can be shut down.
@@ -67,7 +72,10 @@ impl HostPort {
             Namespaces::enter_network(pid)?;
             TcpListener::bind((Ipv4Addr::UNSPECIFIED, host_port)).context("bind a port of the host")
         });
-        let listener = binding.join().ok().context("the thread that binds has panicked")??;
+        let listener = binding
+            .join()
+            .ok()
+            .context("the thread that binds has panicked")??;
         let socket = TcpStream::from(OwnedFd::from(listener.try_clone()?));
         let stopped = Arc::new(AtomicBool::new(false));
         let stop = Arc::clone(&stopped);
@@ -89,7 +97,9 @@ fn serve(listener: &TcpListener, host_port: u16, stopped: &AtomicBool) {
             return;
         }
         // If nothing listens on the host's port, the client's connection is closed.
-        if let (Ok(client), Ok(host)) = (client, TcpStream::connect((Ipv4Addr::LOCALHOST, host_port))) {
+        if let (Ok(client), Ok(host)) =
+            (client, TcpStream::connect((Ipv4Addr::LOCALHOST, host_port)))
+        {
             drop(copy_both_ways(&client, &host));
         }
     }
@@ -97,7 +107,10 @@ fn serve(listener: &TcpListener, host_port: u16, stopped: &AtomicBool) {
 
 /// Copies both directions, each until it ends.
 fn copy_both_ways(client: &TcpStream, host: &TcpStream) -> io::Result<()> {
-    for (mut from, mut to) in [(client.try_clone()?, host.try_clone()?), (host.try_clone()?, client.try_clone()?)] {
+    for (mut from, mut to) in [
+        (client.try_clone()?, host.try_clone()?),
+        (host.try_clone()?, client.try_clone()?),
+    ] {
         std::thread::spawn(move || {
             drop(io::copy(&mut from, &mut to));
             drop(to.shutdown(Shutdown::Write));

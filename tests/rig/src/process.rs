@@ -1,4 +1,5 @@
-//! Runs a program in a test: keeps its output, has a timeout for each wait, and always ends the process.
+//! Runs a program in a test: keeps its output, has a timeout for each wait, and always ends the
+//! process.
 //!
 //! Signals are sent only to processes that were started here, by their id.
 
@@ -29,8 +30,14 @@ impl Program {
     #[must_use]
     pub fn new(name: &str, path: impl AsRef<OsStr>) -> Self {
         let mut command = Command::new(path);
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        Self { name: name.to_owned(), command }
+        command
+            .stdin(Stdio::null())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped());
+        Self {
+            name: name.to_owned(),
+            command,
+        }
     }
 
     /// Adds one argument.
@@ -66,11 +73,21 @@ impl Program {
     /// # Errors
     /// When it cannot be started.
     pub fn start(mut self) -> Result<Running> {
-        let mut child = self.command.spawn().with_context(|| format!("start {}", self.name))?;
+        let mut child = self
+            .command
+            .spawn()
+            .with_context(|| format!("start {}", self.name))?;
         let log = Log::default();
-        let readers =
-            [child.stdout.take().map(|pipe| log.follow(pipe)), child.stderr.take().map(|pipe| log.follow(pipe))];
-        Ok(Running { name: self.name, child, log, readers: readers.into_iter().flatten().collect() })
+        let readers = [
+            child.stdout.take().map(|pipe| log.follow(pipe)),
+            child.stderr.take().map(|pipe| log.follow(pipe)),
+        ];
+        Ok(Running {
+            name: self.name,
+            child,
+            log,
+            readers: readers.into_iter().flatten().collect(),
+        })
     }
 
     /// Runs the program to its end and returns its output.
@@ -98,15 +115,24 @@ impl Log {
         std::thread::spawn(move || {
             let mut reader = BufReader::new(pipe);
             let mut line = Vec::new();
-            while reader.read_until(b'\n', &mut line).is_ok_and(|read| read > 0) {
-                log.0.lock().unwrap_or_else(PoisonError::into_inner).push_str(&String::from_utf8_lossy(&line));
+            while reader
+                .read_until(b'\n', &mut line)
+                .is_ok_and(|read| read > 0)
+            {
+                log.0
+                    .lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .push_str(&String::from_utf8_lossy(&line));
                 line.clear();
             }
         })
     }
 
     fn text(&self) -> String {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 }
 
@@ -138,7 +164,11 @@ impl Running {
     /// When the program ends or `timeout` is over; the error has its output.
     pub fn wait_for_line(&mut self, part: &str, timeout: Duration) -> Result<String> {
         self.wait_for(&format!("a line with `{part}`"), timeout, |running| {
-            running.log().lines().find(|line| line.contains(part)).map(str::to_owned)
+            running
+                .log()
+                .lines()
+                .find(|line| line.contains(part))
+                .map(str::to_owned)
         })
     }
 
@@ -148,11 +178,19 @@ impl Running {
     /// When the program ends or `timeout` is over; the error has its output.
     pub fn wait_for_http(&mut self, url: &str, status: u16, timeout: Duration) -> Result<()> {
         self.wait_for(&format!("{status} from {url}"), timeout, |_| {
-            http::get(url).ok().filter(|reply| reply.status == status).map(drop)
+            http::get(url)
+                .ok()
+                .filter(|reply| reply.status == status)
+                .map(drop)
         })
     }
 
-    fn wait_for<T>(&mut self, what: &str, timeout: Duration, mut check: impl FnMut(&Self) -> Option<T>) -> Result<T> {
+    fn wait_for<T>(
+        &mut self,
+        what: &str,
+        timeout: Duration,
+        mut check: impl FnMut(&Self) -> Option<T>,
+    ) -> Result<T> {
         let found = until(what, timeout, || {
             let found = check(self);
             if found.is_some() {
@@ -190,8 +228,12 @@ impl Running {
     /// # Errors
     /// When the process cannot be waited for.
     pub fn kill(&mut self) -> Result<()> {
-        self.child.kill().with_context(|| format!("kill {}", self.name))?;
-        self.child.wait().with_context(|| format!("reap {}", self.name))?;
+        self.child
+            .kill()
+            .with_context(|| format!("kill {}", self.name))?;
+        self.child
+            .wait()
+            .with_context(|| format!("reap {}", self.name))?;
         Ok(())
     }
 
@@ -201,7 +243,9 @@ impl Running {
     /// When it still runs after `timeout`.
     pub fn ended(&mut self, timeout: Duration) -> Result<ExitStatus> {
         let child = &mut self.child;
-        let status = until(&format!("the end of {}", self.name), timeout, || child.try_wait().ok().flatten())?;
+        let status = until(&format!("the end of {}", self.name), timeout, || {
+            child.try_wait().ok().flatten()
+        })?;
         self.read_remaining_output();
         Ok(status)
     }
@@ -217,7 +261,9 @@ impl Running {
 
     /// Waits until all output of an ended program was read.
     fn read_remaining_output(&mut self) {
-        self.readers.drain(..).for_each(|reader| drop(reader.join()));
+        self.readers
+            .drain(..)
+            .for_each(|reader| drop(reader.join()));
     }
 }
 
@@ -234,7 +280,10 @@ mod tests {
     use crate::wait::DEFAULT_TIMEOUT;
 
     fn shell(script: &str) -> Running {
-        Program::new("sh", "/bin/sh").args(["-c", script]).start().unwrap()
+        Program::new("sh", "/bin/sh")
+            .args(["-c", script])
+            .start()
+            .unwrap()
     }
 
     #[test]
@@ -248,13 +297,18 @@ mod tests {
     fn the_log_of_an_ended_program_is_complete() {
         // The last line arrives late, as it does on a busy machine.
         let mut running = shell("(sleep 0.5; echo last) &");
-        until("its end", DEFAULT_TIMEOUT, || running.has_ended().then_some(())).unwrap();
+        until("its end", DEFAULT_TIMEOUT, || {
+            running.has_ended().then_some(())
+        })
+        .unwrap();
         assert_eq!(running.log(), "last\n");
     }
 
     #[test]
     fn an_early_end_is_an_error_with_the_output() {
-        let error = shell("echo broken; exit 3").wait_for_line("ready", DEFAULT_TIMEOUT).unwrap_err();
+        let error = shell("echo broken; exit 3")
+            .wait_for_line("ready", DEFAULT_TIMEOUT)
+            .unwrap_err();
         assert!(error.to_string().contains("broken"), "{error}");
     }
 
@@ -268,7 +322,8 @@ mod tests {
 
     #[test]
     fn a_program_can_be_terminated() {
-        let mut running = shell("trap 'echo bye; exit 0' TERM; echo up; while :; do sleep 0.05; done");
+        let mut running =
+            shell("trap 'echo bye; exit 0' TERM; echo up; while :; do sleep 0.05; done");
         running.wait_for_line("up", DEFAULT_TIMEOUT).unwrap();
         assert!(running.terminate(DEFAULT_TIMEOUT).unwrap().success());
         assert!(running.log().contains("bye"));
@@ -276,7 +331,9 @@ mod tests {
 
     #[test]
     fn a_failed_run_is_an_error_with_the_output() {
-        let run = Program::new("sh", "/bin/sh").args(["-c", "echo why >&2; exit 1"]).run(DEFAULT_TIMEOUT);
+        let run = Program::new("sh", "/bin/sh")
+            .args(["-c", "echo why >&2; exit 1"])
+            .run(DEFAULT_TIMEOUT);
         assert!(run.unwrap_err().to_string().contains("why"));
     }
 }

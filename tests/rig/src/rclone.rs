@@ -20,7 +20,8 @@ pub struct Rclone {
 }
 
 impl Rclone {
-    /// Serves `folder` with the protocol `s3` (its folders are the buckets) or `restic`. `options` are those of `rclone serve`.
+    /// Serves `folder` with the protocol `s3` (its folders are the buckets) or `restic`. `options`
+    /// are those of `rclone serve`.
     ///
     /// # Errors
     /// When the program cannot be had or does not start.
@@ -35,13 +36,23 @@ impl Rclone {
         let program = program.args(["serve", protocol, "-vv", "--addr", "127.0.0.1:0"]);
         let mut running = program.args(options).arg(folder).start()?;
         let line = running.wait_for_line(" on [http", DOWNLOAD)?;
-        let (_, url) = line.split_once(" on [").context("rclone names no address")?;
-        Ok(Self { running, url: url.trim_end_matches(['/', ']']).to_owned() })
+        let (_, url) = line
+            .split_once(" on [")
+            .context("rclone names no address")?;
+        Ok(Self {
+            running,
+            url: url.trim_end_matches(['/', ']']).to_owned(),
+        })
     }
 
-    /// How many lines of its log contain `part` so far. Each request has one, written before the response is sent.
+    /// How many lines of its log contain `part` so far. Each request has one, written before the
+    /// response is sent.
     #[must_use]
     pub fn count(&self, part: &str) -> usize {
-        self.running.log().lines().filter(|line| line.contains(part)).count()
+        self.running
+            .log()
+            .lines()
+            .filter(|line| line.contains(part))
+            .count()
     }
 }

@@ -26,8 +26,19 @@ impl Terminal {
     /// When it cannot be started.
     pub fn start(line: &str) -> Result<Self> {
         let mut command = Command::new("script");
-        command.args(["--quiet", "--return", "--flush", "--command", line, "/dev/null"]);
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().context("start script")?;
+        command.args([
+            "--quiet",
+            "--return",
+            "--flush",
+            "--command",
+            line,
+            "/dev/null",
+        ]);
+        let mut child = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .context("start script")?;
         let keyboard = child.stdin.take().context("script has an input")?;
         let mut output = child.stdout.take().context("script has an output")?;
         let screen = Arc::new(Mutex::new(String::new()));
@@ -36,10 +47,19 @@ impl Terminal {
             let mut bytes = [0; 4096];
             while let Ok(length @ 1..) = output.read(&mut bytes) {
                 let text = String::from_utf8_lossy(&bytes[..length]).replace('\r', "");
-                shown.lock().unwrap_or_else(PoisonError::into_inner).push_str(&text);
+                shown
+                    .lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .push_str(&text);
             }
         });
-        Ok(Self { child, keyboard, screen, reader: Some(reader), read: 0 })
+        Ok(Self {
+            child,
+            keyboard,
+            screen,
+            reader: Some(reader),
+            read: 0,
+        })
     }
 
     /// Waits for a question after the last one, and types the answer and Enter.
@@ -49,7 +69,9 @@ impl Terminal {
     pub fn answer(&mut self, question: &str, answer: &str) -> Result<()> {
         let found = until(question, DEFAULT_TIMEOUT, || {
             let screen = self.screen();
-            screen[self.read..].find(question).map(|at| self.read + at + question.len())
+            screen[self.read..]
+                .find(question)
+                .map(|at| self.read + at + question.len())
         });
         self.read = found.with_context(|| self.screen())?;
         writeln!(self.keyboard, "{answer}").context("type the answer")
@@ -61,7 +83,9 @@ impl Terminal {
     /// When the program does not end.
     pub fn end(mut self) -> Result<(ExitStatus, String)> {
         let child = &mut self.child;
-        let status = until("the end of the program", DEFAULT_TIMEOUT, || child.try_wait().ok().flatten());
+        let status = until("the end of the program", DEFAULT_TIMEOUT, || {
+            child.try_wait().ok().flatten()
+        });
         let status = status.with_context(|| self.screen())?;
         drop(self.reader.take().map(JoinHandle::join));
         Ok((status, self.screen()))
@@ -70,7 +94,10 @@ impl Terminal {
     /// What the terminal shows.
     #[must_use]
     pub fn screen(&self) -> String {
-        self.screen.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.screen
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 }
 
@@ -87,9 +114,14 @@ mod tests {
 
     #[test]
     fn a_question_is_answered_and_the_terminal_shows_what_is_typed() {
-        let mut terminal = Terminal::start("printf 'name: '; read -r name; test -t 0 && echo \"hello $name\"").unwrap();
+        let mut terminal =
+            Terminal::start("printf 'name: '; read -r name; test -t 0 && echo \"hello $name\"")
+                .unwrap();
         terminal.answer("name: ", "odin").unwrap();
         let (status, screen) = terminal.end().unwrap();
-        assert!(status.success() && screen.contains("name: odin\nhello odin"), "{screen}");
+        assert!(
+            status.success() && screen.contains("name: odin\nhello odin"),
+            "{screen}"
+        );
     }
 }

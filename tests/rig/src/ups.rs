@@ -21,7 +21,8 @@ pub struct Ups {
 }
 
 /// The driver reads the state from a file again and again.
-const DRIVER: &str = "[rack]\ndriver = dummy-ups\nport = rack.dev\nmode = dummy-loop\npollinterval = 1\n";
+const DRIVER: &str =
+    "[rack]\ndriver = dummy-ups\nport = rack.dev\nmode = dummy-loop\npollinterval = 1\n";
 
 impl Ups {
     /// Starts one that is on mains. The server needs a moment until it has data.
@@ -32,11 +33,21 @@ impl Ups {
         let (nut, folder, port) = (Package::unpack("nut-server")?, temporary()?, free_port()?);
         set(folder.path(), "OL")?;
         std::fs::write(folder.path().join("ups.conf"), DRIVER)?;
-        std::fs::write(folder.path().join("upsd.conf"), format!("MAXAGE 2\nLISTEN 127.0.0.1 {port}\n"))?;
+        std::fs::write(
+            folder.path().join("upsd.conf"),
+            format!("MAXAGE 2\nLISTEN 127.0.0.1 {port}\n"),
+        )?;
         std::fs::write(folder.path().join("upsd.users"), "")?;
-        let driver = program(&nut, folder.path(), "dummy-ups").args(["-a", "rack"]).start()?;
+        let driver = program(&nut, folder.path(), "dummy-ups")
+            .args(["-a", "rack"])
+            .start()?;
         let server = program(&nut, folder.path(), "upsd").start()?;
-        Ok(Ups { port, driver, _server: server, folder })
+        Ok(Ups {
+            port,
+            driver,
+            _server: server,
+            folder,
+        })
     }
 
     /// Its address, as the programs of NUT take it.
@@ -79,12 +90,18 @@ impl Ups {
 }
 
 fn set(folder: &Path, status: &str) -> Result<()> {
-    let state = format!("ups.status: {status}\nbattery.charge: 90\nbattery.runtime: 1560\nTIMER 1\n");
+    let state =
+        format!("ups.status: {status}\nbattery.charge: 90\nbattery.runtime: 1560\nTIMER 1\n");
     Ok(std::fs::write(folder.join("rack.dev"), state)?)
 }
 
 fn program(nut: &Package, folder: &Path, name: &str) -> Program {
-    let program = Program::new(name, nut.file(&format!("lib/nut/{name}"))).args(["-F", "-u", "root"]).within(folder);
+    let program = Program::new(name, nut.file(&format!("lib/nut/{name}")))
+        .args(["-F", "-u", "root"])
+        .within(folder);
     let folders = ["NUT_CONFPATH", "NUT_STATEPATH", "NUT_ALTPIDPATH"];
-    folders.into_iter().fold(program, |program, name| program.env(name, folder)).env("LD_LIBRARY_PATH", nut.libraries())
+    folders
+        .into_iter()
+        .fold(program, |program, name| program.env(name, folder))
+        .env("LD_LIBRARY_PATH", nut.libraries())
 }

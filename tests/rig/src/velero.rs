@@ -1,4 +1,5 @@
-//! A real Velero with its object store. Its cluster has no nodes, so it backs up objects but no files of volumes.
+//! A real Velero with its object store. Its cluster has no nodes, so it backs up objects but no
+//! files of volumes.
 
 use std::time::Duration;
 
@@ -40,36 +41,55 @@ impl Velero {
         )?;
         store.shell("mc mb minio/velero")?;
         let server = start_server(&cluster)?;
-        let velero = Self { server, _controllers: controllers, store, cluster };
+        let velero = Self {
+            server,
+            _controllers: controllers,
+            store,
+            cluster,
+        };
         velero.shell(&format!(
             "velero backup-location create default --default --validation-frequency 10s --provider aws --bucket velero \
              --config region=minio,s3ForcePathStyle=true,s3Url={}",
             velero.store.url()
         ))?;
         until("the object store to be available", DEFAULT_TIMEOUT, || {
-            velero.shell("velero backup-location get").ok()?.contains("Available").then_some(())
+            velero
+                .shell("velero backup-location get")
+                .ok()?
+                .contains("Available")
+                .then_some(())
         })
         .with_context(|| format!("output of the server:\n{}", velero.server.log()))?;
         Ok(velero)
     }
 
-    /// Runs shell commands as the administrator of the cluster does, with `velero` and `kubectl`, and returns their output.
+    /// Runs shell commands as the administrator of the cluster does, with `velero` and `kubectl`,
+    /// and returns their output.
     ///
     /// # Errors
     /// When one fails, with the output.
     pub fn shell(&self, commands: &str) -> Result<String> {
         let script = checkout().join(SCRIPT);
-        self.cluster.shell(&format!("velero() {{ '{}' \"$@\"; }}\n{commands}", script.display()))
+        self.cluster.shell(&format!(
+            "velero() {{ '{}' \"$@\"; }}\n{commands}",
+            script.display()
+        ))
     }
 }
 
 fn start_server(cluster: &ApiServer) -> Result<Running> {
     let credentials = cluster.folder().join("aws");
     let (user, password) = ADMINISTRATOR;
-    std::fs::write(&credentials, format!("[default]\naws_access_key_id={user}\naws_secret_access_key={password}\n"))?;
-    let server = Program::new("velero", checkout().join(SCRIPT)).args(["server", "--profiler-address="]);
+    std::fs::write(
+        &credentials,
+        format!("[default]\naws_access_key_id={user}\naws_secret_access_key={password}\n"),
+    )?;
+    let server =
+        Program::new("velero", checkout().join(SCRIPT)).args(["server", "--profiler-address="]);
     let server = server.arg(format!("--metrics-address=127.0.0.1:{}", free_port()?));
-    let server = server.env("KUBECONFIG", cluster.kubeconfig()).env("AWS_SHARED_CREDENTIALS_FILE", credentials);
+    let server = server
+        .env("KUBECONFIG", cluster.kubeconfig())
+        .env("AWS_SHARED_CREDENTIALS_FILE", credentials);
     let mut server = server.env("TMPDIR", cluster.folder()).start()?;
     server.wait_for_line("Server starting", BUILD)?;
     Ok(server)

@@ -22,7 +22,10 @@ pub fn until<T>(what: &str, timeout: Duration, mut check: impl FnMut() -> Option
             return Ok(found);
         }
         if started.elapsed() > timeout {
-            bail!("timeout after {} s while waiting for {what}", timeout.as_secs());
+            bail!(
+                "timeout after {} s while waiting for {what}",
+                timeout.as_secs()
+            );
         }
         std::thread::sleep(PAUSE);
     }
@@ -32,7 +35,11 @@ pub fn until<T>(what: &str, timeout: Duration, mut check: impl FnMut() -> Option
 ///
 /// # Errors
 /// When `check` returns a value within `span`; the error names `what`.
-pub fn never<T: std::fmt::Debug>(what: &str, span: Duration, mut check: impl FnMut() -> Option<T>) -> Result<()> {
+pub fn never<T: std::fmt::Debug>(
+    what: &str,
+    span: Duration,
+    mut check: impl FnMut() -> Option<T>,
+) -> Result<()> {
     let started = Instant::now();
     while started.elapsed() < span {
         if let Some(found) = check() {
@@ -46,7 +53,9 @@ pub fn never<T: std::fmt::Debug>(what: &str, span: Duration, mut check: impl FnM
 /// Seconds since 1970.
 #[must_use]
 pub fn unix_now() -> u64 {
-    std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).map_or(0, |since| since.as_secs())
+    std::time::SystemTime::now()
+        .duration_since(std::time::UNIX_EPOCH)
+        .map_or(0, |since| since.as_secs())
 }
 
 #[cfg(test)]
@@ -71,6 +80,11 @@ mod tests {
 
     #[test]
     fn an_unexpected_state_is_named() {
-        assert!(never("a ring", Duration::from_secs(5), || Some(7)).unwrap_err().to_string().contains('7'));
+        assert!(
+            never("a ring", Duration::from_secs(5), || Some(7))
+                .unwrap_err()
+                .to_string()
+                .contains('7')
+        );
     }
 }

@@ -1,7 +1,9 @@
-//! What holds between the parts: house rules, the contract of rules and metrics, and the chain from disk to phone.
+//! What holds between the parts: house rules, the contract of rules and metrics, and the chain from
+//! disk to phone.
 //!
-//! The library judges (texts and tables in, findings out), so that each check can be shown a planted mistake; the one
-//! test binary, `tests/main.rs`, lets it judge this checkout and drives the real programs.
+//! The library judges (texts and tables in, findings out), so that each check can be shown a
+//! planted mistake; the one test binary, `tests/main.rs`, lets it judge this checkout and drives
+//! the real programs.
 //!
 //! - [`house`]: the dependencies between crates, and the commands and paths in documents.
 //! - [`contract`]: rules against the family tables, alerts against the line on a locked phone.

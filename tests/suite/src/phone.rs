@@ -1,5 +1,6 @@
-//! What a phone gets of the alerts, in simulated time: the grouping of the shipped `alertmanager.yml`, then the router's engine with its
-//! default configuration. Times are seconds since the start, as in promtool.
+//! What a phone gets of the alerts, in simulated time: the grouping of the shipped
+//! `alertmanager.yml`, then the router's engine with its default configuration. Times are seconds
+//! since the start, as in promtool.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -80,22 +81,40 @@ impl Phone {
     /// # Errors
     /// When the router refuses its configuration.
     pub fn new(hour: u64) -> Result<Self> {
-        let config: Config = parse("router.yaml", "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n")?;
+        let config: Config = parse(
+            "router.yaml",
+            "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n",
+        )?;
         let mut engine = Engine::new(policy(&config, Zone::default())?);
         engine.apply(time(MIDNIGHT - 86_400), &engine.configured());
         let start = MIDNIGHT + hour * 3600;
-        Ok(Self { start, now: 0, engine, groups: BTreeMap::new(), messages: Vec::new(), webhooks: 0 })
+        Ok(Self {
+            start,
+            now: 0,
+            engine,
+            groups: BTreeMap::new(),
+            messages: Vec::new(),
+            webhooks: 0,
+        })
     }
 
     /// A person begins to work on a host.
     pub fn maintain(&mut self, host: &str, seconds: u64) {
-        let event = Event::Maintenance { host: host.to_owned(), until: self.at(self.now + seconds) };
+        let event = Event::Maintenance {
+            host: host.to_owned(),
+            until: self.at(self.now + seconds),
+        };
         self.engine.apply(self.at(self.now), &event);
     }
 
-    /// A person silences the alerts of this name in Alertmanager, which then sends no webhook about them. The router is not told.
+    /// A person silences the alerts of this name in Alertmanager, which then sends no webhook about
+    /// them. The router is not told.
     pub fn silence(&mut self, alertname: &str, seconds: u64) {
-        for (_, group) in self.groups.iter_mut().filter(|([name, ..], _)| name == alertname) {
+        for (_, group) in self
+            .groups
+            .iter_mut()
+            .filter(|([name, ..], _)| name == alertname)
+        {
             group.flush_at = self.now + seconds;
         }
     }
@@ -107,19 +126,36 @@ impl Phone {
     pub fn evaluated(&mut self, second: u64, firing: &Firing) -> Result<()> {
         self.wait_until(second)?;
         let now = rfc3339(self.at(second).0);
-        for alert in self.groups.values_mut().flat_map(|group| group.alerts.values_mut()) {
+        for alert in self
+            .groups
+            .values_mut()
+            .flat_map(|group| group.alerts.values_mut())
+        {
             if !firing.contains_key(&alert.labels) {
                 alert.ends_at.get_or_insert_with(|| now.clone());
             }
         }
         for (labels, annotations) in firing {
             let annotations = self.with_real_times(annotations);
-            let key = ["alertname", "instance", "cluster"].map(|name| labels.get(name).cloned().unwrap_or_default());
-            let new = || Group { alerts: BTreeMap::new(), flush_at: second + GROUP_WAIT, sent: Default::default() };
+            let key = ["alertname", "instance", "cluster"]
+                .map(|name| labels.get(name).cloned().unwrap_or_default());
+            let new = || Group {
+                alerts: BTreeMap::new(),
+                flush_at: second + GROUP_WAIT,
+                sent: Default::default(),
+            };
             let alerts = &mut self.groups.entry(key).or_insert_with(new).alerts;
             let known = alerts.get(labels).filter(|known| known.ends_at.is_none());
             let starts_at = known.map_or(&now, |known| &known.starts_at).clone();
-            alerts.insert(labels.clone(), Alert { labels: labels.clone(), annotations, starts_at, ends_at: None });
+            alerts.insert(
+                labels.clone(),
+                Alert {
+                    labels: labels.clone(),
+                    annotations,
+                    starts_at,
+                    ends_at: None,
+                },
+            );
         }
         Ok(())
     }
@@ -132,7 +168,11 @@ impl Phone {
         while self.now + TICK <= second {
             self.now += TICK;
             self.flush()?;
-            if self.engine.wake_at().is_some_and(|time| time <= self.at(self.now)) {
+            if self
+                .engine
+                .wake_at()
+                .is_some_and(|time| time <= self.at(self.now))
+            {
                 self.engine.apply(self.at(self.now), &Event::Clock);
             }
             self.deliver();
@@ -144,11 +184,17 @@ impl Phone {
         time(self.start + second)
     }
 
-    /// Moves the two times in each line of `evidence` from the clock of promtool to that of the router.
+    /// Moves the two times in each line of `evidence` from the clock of promtool to that of the
+    /// router.
     fn with_real_times(&self, annotations: &Labels) -> Labels {
-        let word = |word: &str| word.parse::<u64>().map_or(word.to_owned(), |second| (self.start + second).to_string());
+        let word = |word: &str| {
+            word.parse::<u64>()
+                .map_or(word.to_owned(), |second| (self.start + second).to_string())
+        };
         let line = |line: &str| match line.splitn(4, ' ').collect::<Vec<_>>()[..] {
-            [state, evaluated, last_seen, id] => format!("{state} {} {} {id}", word(evaluated), word(last_seen)),
+            [state, evaluated, last_seen, id] => {
+                format!("{state} {} {} {id}", word(evaluated), word(last_seen))
+            }
             _ => line.to_owned(),
         };
         let mut annotations = annotations.clone();
@@ -160,12 +206,33 @@ impl Phone {
 
     fn flush(&mut self) -> Result<()> {
         let now = self.at(self.now);
-        for ([name, ..], group) in self.groups.iter_mut().filter(|(_, group)| group.flush_at <= self.now) {
-            if let Some(alerts) = group.flush(self.now, if name == "Watchdog" { WATCHDOG_REPEAT } else { REPEAT }) {
-                let webhook = Box::new(gjallarhorn_engine::parse(&body(&alerts), &Limits::default())?);
+        for ([name, ..], group) in self
+            .groups
+            .iter_mut()
+            .filter(|(_, group)| group.flush_at <= self.now)
+        {
+            if let Some(alerts) = group.flush(
+                self.now,
+                if name == "Watchdog" {
+                    WATCHDOG_REPEAT
+                } else {
+                    REPEAT
+                },
+            ) {
+                let webhook = Box::new(gjallarhorn_engine::parse(
+                    &body(&alerts),
+                    &Limits::default(),
+                )?);
                 self.webhooks += 1;
                 let delivery = DeliveryId(self.webhooks.to_string());
-                self.engine.apply(now, &Event::Received { source: "alertmanager".to_owned(), delivery, webhook });
+                self.engine.apply(
+                    now,
+                    &Event::Received {
+                        source: "alertmanager".to_owned(),
+                        delivery,
+                        webhook,
+                    },
+                );
             }
         }
         self.groups.retain(|_, group| !group.alerts.is_empty());
@@ -185,8 +252,12 @@ impl Phone {
             });
             let attempt = notification.attempt.clone();
             self.engine.apply(now, &Event::Started { notification });
-            let outcome = Outcome::Delivered { remote_id: Some(self.messages.len().to_string()), link: None };
-            self.engine.apply(now, &Event::Answered { attempt, outcome });
+            let outcome = Outcome::Delivered {
+                remote_id: Some(self.messages.len().to_string()),
+                link: None,
+            };
+            self.engine
+                .apply(now, &Event::Answered { attempt, outcome });
         }
     }
 }

@@ -34,8 +34,8 @@ impl Call {
     }
 }
 
-/// The calls in the output of `strace -f -tt -e raw=ioctl -o`: thread, time of day, call. Ends of interrupted calls and notes about
-/// signals and exits are no calls.
+/// The calls in the output of `strace -f -tt -e raw=ioctl -o`: thread, time of day, call. Ends of
+/// interrupted calls and notes about signals and exits are no calls.
 #[must_use]
 pub fn parse(text: &str) -> Vec<Call> {
     text.lines().filter_map(call).collect()
@@ -46,7 +46,11 @@ fn call(line: &str) -> Option<Call> {
     let (_time, text) = rest.trim_start().split_once(' ')?;
     let (name, _) = text.split_once('(')?;
     let real = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-    real.then(|| Call { thread: thread.parse().unwrap_or(0), name: name.to_owned(), text: text.to_owned() })
+    real.then(|| Call {
+        thread: thread.parse().unwrap_or(0),
+        name: name.to_owned(),
+        text: text.to_owned(),
+    })
 }
 
 #[cfg(test)]
@@ -65,7 +69,10 @@ mod tests {
     #[test]
     fn calls_are_found_and_nothing_else() {
         let calls = parse(TEXT);
-        let names: Vec<(u32, &str)> = calls.iter().map(|call| (call.thread, call.name.as_str())).collect();
+        let names: Vec<(u32, &str)> = calls
+            .iter()
+            .map(|call| (call.thread, call.name.as_str()))
+            .collect();
         assert_eq!(names, [(101, "execve"), (102, "ioctl"), (103, "ioctl")]);
         assert!(calls[1].is_ioctl(POOL_STATS) && !calls[1].is_ioctl(POOL_GET_PROPS));
         assert!(calls[2].is_ioctl(POOL_GET_PROPS));

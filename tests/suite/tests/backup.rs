@@ -1,7 +1,10 @@
-//! A backup job stops: the phone says so when the next backup is due, and turns green when the job has run again. Files are restored
-//! with the commands of `docs/restore.md`.
+//! A backup job stops: the phone says so when the next backup is due, and turns green when the job
+//! has run again. Files are restored with the commands of `docs/restore.md`.
 
-#![expect(clippy::disallowed_methods, reason = "files are made for a backup, and a page is read for its commands")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "files are made for a backup, and a page is read for its commands"
+)]
 
 mod cluster;
 mod drill;
@@ -35,7 +38,9 @@ pub(crate) struct Photos {
 
 impl Photos {
     pub(crate) fn new() -> Result<Self> {
-        let photos = Self { folder: temporary()? };
+        let photos = Self {
+            folder: temporary()?,
+        };
         fs::create_dir(photos.path("photos"))?;
         fs::write(photos.path("photos/cat.jpg"), "a cat")?;
         fs::write(photos.path("password"), "right\n")?;
@@ -50,10 +55,12 @@ impl Photos {
 
     pub(crate) fn backup(&self) -> Result<()> {
         let photos = self.path("photos").display().to_string();
-        self.restic(&["backup", "--host", "odin", &photos]).map(drop)
+        self.restic(&["backup", "--host", "odin", &photos])
+            .map(drop)
     }
 
-    /// Starts an exporter that expects a backup every minute. The folder with the photos is a target too.
+    /// Starts an exporter that expects a backup every minute. The folder with the photos is a
+    /// target too.
     pub(crate) fn exporter(&self) -> Result<Exporter> {
         let config = format!(
             "backup:
@@ -70,22 +77,43 @@ impl Photos {
     }
 
     fn restic(&self, arguments: &[&str]) -> Result<String> {
-        let program = Program::new("restic", checkout().join("tests/rig/restic/restic.sh")).arg("trixie");
-        self.with_password(program.arg("--repo").arg(self.path("repository")).args(arguments)).run(RESTIC)
+        let program =
+            Program::new("restic", checkout().join("tests/rig/restic/restic.sh")).arg("trixie");
+        self.with_password(
+            program
+                .arg("--repo")
+                .arg(self.path("repository"))
+                .args(arguments),
+        )
+        .run(RESTIC)
     }
 
     fn with_password(&self, program: Program) -> Program {
-        program.env("RESTIC_PASSWORD_FILE", self.path("password")).env("RESTIC_CACHE_DIR", self.path("cache"))
+        program
+            .env("RESTIC_PASSWORD_FILE", self.path("password"))
+            .env("RESTIC_CACHE_DIR", self.path("cache"))
     }
 
     /// Runs documented commands as they stand there, with this repository and its file.
     fn run(&self, commands: &str) -> Result<()> {
-        let script = commands.replace("/path/to/FILE", &self.path("photos/cat.jpg").display().to_string());
+        let script = commands.replace(
+            "/path/to/FILE",
+            &self.path("photos/cat.jpg").display().to_string(),
+        );
         let script = script.replace("REPOSITORY", &self.path("repository").display().to_string());
-        let script = script.replace("/tmp/restored", &self.path("restored").display().to_string());
-        let path = format!("{}:{}", cache().join("restic-trixie").display(), std::env::var("PATH")?);
-        let shell =
-            Program::new("shell", "bash").args(["-euxc", &script]).env("PATH", path).env("HOME", self.folder.path());
+        let script = script.replace(
+            "/tmp/restored",
+            &self.path("restored").display().to_string(),
+        );
+        let path = format!(
+            "{}:{}",
+            cache().join("restic-trixie").display(),
+            std::env::var("PATH")?
+        );
+        let shell = Program::new("shell", "bash")
+            .args(["-euxc", &script])
+            .env("PATH", path)
+            .env("HOME", self.folder.path());
         self.with_password(shell).run(RESTIC).map(drop)
     }
 }
@@ -95,7 +123,9 @@ const RESTORE: &str = "docs/restore.md";
 /// The commands in a section of a page.
 fn documented(page: &str, section: &str) -> Result<String> {
     let page = fs::read_to_string(checkout().join(page))?;
-    Ok(runbook::section(&page, section).with_context(|| format!("no commands in {section}"))?.join("\n"))
+    Ok(runbook::section(&page, section)
+        .with_context(|| format!("no commands in {section}"))?
+        .join("\n"))
 }
 
 #[test]
@@ -104,22 +134,35 @@ fn a_backup_that_stops_is_reported_and_a_file_can_be_restored() -> Result<()> {
     let photos = Photos::new()?;
     photos.backup()?;
     let exporter = photos.exporter()?;
-    let world = World::behind(&[(exporter.port, "odin".to_owned())], Pace::Hasty("backup.yaml"))?;
+    let world = World::behind(
+        &[(exporter.port, "odin".to_owned())],
+        Pace::Hasty("backup.yaml"),
+    )?;
 
-    let overdue = world.phone("the missing backup", |message| message.content().contains("no good backup"))?;
+    let overdue = world.phone("the missing backup", |message| {
+        message.content().contains("no good backup")
+    })?;
     let expected = "🔴 photos: no good backup of odin:";
-    assert!(overdue.content().starts_with(expected), "{}", overdue.content());
+    assert!(
+        overdue.content().starts_with(expected),
+        "{}",
+        overdue.content()
+    );
     assert!(overdue.rang());
 
     photos.backup()?;
-    world.phone("the good end", |message| message.id == overdue.id && message.content().starts_with('✅'))?;
+    world.phone("the good end", |message| {
+        message.id == overdue.id && message.content().starts_with('✅')
+    })?;
     for message in world.discord.messages() {
         let first = message.first_content().lines().next().unwrap_or_default();
         assert_eq!(line::check_line("backup", first), [""; 0]);
     }
 
     photos.run(&documented(RESTORE, "## restic")?)?;
-    let restored = photos.path("restored").join(photos.path("photos/cat.jpg").strip_prefix("/")?);
+    let restored = photos
+        .path("restored")
+        .join(photos.path("photos/cat.jpg").strip_prefix("/")?);
     assert_eq!(fs::read_to_string(restored)?, "a cat");
     Ok(())
 }
@@ -144,16 +187,37 @@ fn a_store_that_is_away_is_reported_until_it_is_back() -> Result<()> {
             password.display()
         ),
     )?;
-    let world = World::behind(&[(exporter.port, "odin".to_owned())], Pace::Hasty("backup.yaml"))?;
-    let last = || exporter.page().ok()?.value("backup_last_success_timestamp_seconds", &[]);
+    let world = World::behind(
+        &[(exporter.port, "odin".to_owned())],
+        Pace::Hasty("backup.yaml"),
+    )?;
+    let last = || {
+        exporter
+            .page()
+            .ok()?
+            .value("backup_last_success_timestamp_seconds", &[])
+    };
     until("the backup", DEFAULT_TIMEOUT, last)?;
 
     drop(server);
-    let away = world.phone("the store that is away", |message| message.content().contains("cannot see its backups"))?;
-    assert!(away.content().starts_with("🟠 photos: ") && away.rang(), "{}", away.content());
+    let away = world.phone("the store that is away", |message| {
+        message.content().contains("cannot see its backups")
+    })?;
+    assert!(
+        away.content().starts_with("🟠 photos: ") && away.rang(),
+        "{}",
+        away.content()
+    );
     let _server = serve()?;
-    world.phone("its end", |message| message.id == away.id && message.content().starts_with('✅'))?;
-    assert_eq!(world.discord.messages().len(), 1, "{:?}", world.discord.messages());
+    world.phone("its end", |message| {
+        message.id == away.id && message.content().starts_with('✅')
+    })?;
+    assert_eq!(
+        world.discord.messages().len(),
+        1,
+        "{:?}",
+        world.discord.messages()
+    );
     Ok(())
 }
 
@@ -162,10 +226,15 @@ fn a_store_that_is_away_is_reported_until_it_is_back() -> Result<()> {
 fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
     let photos = Photos::new()?;
     photos.backup()?;
-    let good: Vec<_> = fs::read_dir(photos.path("repository/snapshots"))?.collect::<Result<_, _>>()?;
+    let good: Vec<_> =
+        fs::read_dir(photos.path("repository/snapshots"))?.collect::<Result<_, _>>()?;
     photos.backup()?;
-    let snapshots = fs::read_dir(photos.path("repository/snapshots"))?.collect::<Result<Vec<_>, _>>()?;
-    let newest = snapshots.iter().find(|file| file.path() != good[0].path()).context("there is a new snapshot")?;
+    let snapshots =
+        fs::read_dir(photos.path("repository/snapshots"))?.collect::<Result<Vec<_>, _>>()?;
+    let newest = snapshots
+        .iter()
+        .find(|file| file.path() != good[0].path())
+        .context("there is a new snapshot")?;
     fs::remove_file(newest.path())?;
     fs::write(newest.path(), "damaged")?;
     // Another machine, which restores after this one has died, has no copy of it.
@@ -174,7 +243,10 @@ fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
     let restore = documented(RESTORE, "## restic")?;
     let error = photos.run(&restore).unwrap_err().to_string();
     assert!(error.contains("failed to find snapshot"), "{error}");
-    let commands = documented("rules/runbooks/BackupDamaged.md", "## Remove a damaged snapshot")?;
+    let commands = documented(
+        "rules/runbooks/BackupDamaged.md",
+        "## Remove a damaged snapshot",
+    )?;
     photos.run(&commands.replace("ID", &newest.file_name().to_string_lossy()))?;
     photos.run(&restore)
 }
@@ -186,13 +258,29 @@ fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says
     photos.backup()?;
     photos.run("rm -r REPOSITORY/data/*/* ~/cache")?;
     let exporter = photos.exporter()?;
-    let world = World::behind(&[(exporter.port, "odin".to_owned())], Pace::Hasty("backup.yaml"))?;
-    let damaged = world.phone("the damage", |message| message.content().contains("repository is DAMAGED"))?;
+    let world = World::behind(
+        &[(exporter.port, "odin".to_owned())],
+        Pace::Hasty("backup.yaml"),
+    )?;
+    let damaged = world.phone("the damage", |message| {
+        message.content().contains("repository is DAMAGED")
+    })?;
     assert!(damaged.rang());
 
-    photos.run(&documented("rules/runbooks/BackupDamaged.md", "## Repair a pack or the index")?)?;
-    photos.restic(&["backup", "--force", "--host", "odin", &photos.path("photos").display().to_string()])?;
-    world.phone("its end", |message| message.id == damaged.id && message.content().starts_with('✅'))?;
+    photos.run(&documented(
+        "rules/runbooks/BackupDamaged.md",
+        "## Repair a pack or the index",
+    )?)?;
+    photos.restic(&[
+        "backup",
+        "--force",
+        "--host",
+        "odin",
+        &photos.path("photos").display().to_string(),
+    ])?;
+    world.phone("its end", |message| {
+        message.id == damaged.id && message.content().starts_with('✅')
+    })?;
     photos.run(&documented(RESTORE, "## restic")?)
 }
 
@@ -201,8 +289,12 @@ fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says
 fn files_are_restored_from_a_copy_that_rsync_made() -> Result<()> {
     let folder = temporary()?;
     let path = |name: &str| folder.path().join(name);
-    let shell =
-        |script: &str| Program::new("shell", "bash").args(["-euxc", script]).within(folder.path()).run(DEFAULT_TIMEOUT);
+    let shell = |script: &str| {
+        Program::new("shell", "bash")
+            .args(["-euxc", script])
+            .within(folder.path())
+            .run(DEFAULT_TIMEOUT)
+    };
     fs::create_dir(path("photos"))?;
     fs::write(path("photos/cat.jpg"), "a cat")?;
     fs::write(path("photos/dog.jpg"), "a dog")?;
@@ -211,11 +303,20 @@ fn files_are_restored_from_a_copy_that_rsync_made() -> Result<()> {
     fs::write(path("photos/dog.jpg"), "a larger dog")?;
 
     let script = documented(RESTORE, "## rsync and plain copies")?.replace("FILE", "cat.jpg");
-    let script = script.replace("/mnt/nas/photos", "copy").replace("/srv/photos", "photos").replace("/tmp/", "");
+    let script = script
+        .replace("/mnt/nas/photos", "copy")
+        .replace("/srv/photos", "photos")
+        .replace("/tmp/", "");
     let output = shell(&script)?;
-    assert!(output.contains(">f+++++++++ cat.jpg\n") && output.contains("dog.jpg\n"), "{output}");
-    for (name, text) in [("restored-cat.jpg", "a cat"), ("photos/cat.jpg", "a cat"), ("photos/dog.jpg", "a larger dog")]
-    {
+    assert!(
+        output.contains(">f+++++++++ cat.jpg\n") && output.contains("dog.jpg\n"),
+        "{output}"
+    );
+    for (name, text) in [
+        ("restored-cat.jpg", "a cat"),
+        ("photos/cat.jpg", "a cat"),
+        ("photos/dog.jpg", "a larger dog"),
+    ] {
         assert_eq!(fs::read_to_string(path(name))?, text, "{name}");
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! With the chart, no alert and no runbook names a command that only the Debian packages have. `kubernetes::advice` runs the commands.
+//! With the chart, no alert and no runbook names a command that only the Debian packages have.
+//! `kubernetes::advice` runs the commands.
 
 use std::collections::BTreeSet;
 
@@ -14,19 +15,31 @@ use gjallarhorn_suite::tree;
 use serde::Deserialize;
 use serde_json::Value;
 
-const EVERYTHING: &str = "backup.enabled=true,monitoring.rules.house={all},monitoring.rules.optional={all}";
-/// They follow a sentence that names the packages, or are about runs that only the program on a host can record.
+const EVERYTHING: &str =
+    "backup.enabled=true,monitoring.rules.house={all},monitoring.rules.optional={all}";
+/// They follow a sentence that names the packages, or are about runs that only the program on a
+/// host can record.
 const FOR_PACKAGES: [&str; 2] = ["systemctl reload prometheus", "gjallarhorn-exporter run "];
 
 /// The objects of the chart.
 fn render() -> Result<Vec<Value>> {
     let folder = temporary()?;
-    let helm = Program::new("helm", provide("conda.sh", &["which", "helm"])?).args(["template", "gjallarhorn"]);
-    let helm = helm.arg(checkout().join("deploy/helm/gjallarhorn")).args(["-n", "gjallarhorn", "--set", EVERYTHING]);
-    helm.arg("--output-dir=.").within(folder.path()).run(DEFAULT_TIMEOUT)?;
+    let helm = Program::new("helm", provide("conda.sh", &["which", "helm"])?)
+        .args(["template", "gjallarhorn"]);
+    let helm = helm.arg(checkout().join("deploy/helm/gjallarhorn")).args([
+        "-n",
+        "gjallarhorn",
+        "--set",
+        EVERYTHING,
+    ]);
+    helm.arg("--output-dir=.")
+        .within(folder.path())
+        .run(DEFAULT_TIMEOUT)?;
     let read = |name: &str| tree::read(&folder.path().join("gjallarhorn/templates").join(name));
     let text = read("router.yaml")? + &read("monitoring.yaml")?;
-    Ok(yaml_serde::Deserializer::from_str(&text).map(Value::deserialize).collect::<Result<_, _>>()?)
+    Ok(yaml_serde::Deserializer::from_str(&text)
+        .map(Value::deserialize)
+        .collect::<Result<_, _>>()?)
 }
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
@@ -36,9 +49,14 @@ fn items(list: &Value) -> impl Iterator<Item = &Value> {
 /// Starts a router with the environment of its pod.
 fn serve(router: &Router, objects: &[Value]) -> Result<Running> {
     let mut program = router.program("serve")?;
-    for variable in objects.iter().flat_map(|one| items(&one["spec"]["template"]["spec"]["containers"][0]["env"])) {
-        program =
-            program.env(variable["name"].as_str().context("a name")?, variable["value"].as_str().context("a value")?);
+    for variable in objects
+        .iter()
+        .flat_map(|one| items(&one["spec"]["template"]["spec"]["containers"][0]["env"]))
+    {
+        program = program.env(
+            variable["name"].as_str().context("a name")?,
+            variable["value"].as_str().context("a value")?,
+        );
     }
     let mut running = program.start()?;
     running.wait_for_http(&router.url("/-/healthy"), 200, DEFAULT_TIMEOUT)?;
@@ -47,27 +65,51 @@ fn serve(router: &Router, objects: &[Value]) -> Result<Running> {
 
 /// The lines of code on a page, without the list of the packages' commands.
 fn code(page: &str) -> Vec<String> {
-    let blocks = page.split("<details>").take(1).flat_map(|shown| shown.split("<code").skip(1));
+    let blocks = page
+        .split("<details>")
+        .take(1)
+        .flat_map(|shown| shown.split("<code").skip(1));
     let blocks = blocks.filter_map(|block| block.split("</code>").next());
-    let text = blocks
-        .map(|block| block.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>() + "\n");
-    let text = text.collect::<String>().replace("&#39;", "'").replace("&#34;", "\"").replace("&#38;", "&");
+    let text = blocks.map(|block| {
+        block
+            .split('<')
+            .filter_map(|part| Some(part.split_once('>')?.1))
+            .collect::<String>()
+            + "\n"
+    });
+    let text = text
+        .collect::<String>()
+        .replace("&#39;", "'")
+        .replace("&#34;", "\"")
+        .replace("&#38;", "&");
     text.lines().map(str::to_owned).collect()
 }
 
 /// The commands in all alerts of the chart, and in all runbooks of its router.
 pub(crate) fn all_commands() -> Result<BTreeSet<String>> {
     let (objects, mut commands) = (render()?, BTreeSet::new());
-    let rules = objects.iter().flat_map(|one| items(&one["spec"]["groups"])).flat_map(|group| items(&group["rules"]));
+    let rules = objects
+        .iter()
+        .flat_map(|one| items(&one["spec"]["groups"]))
+        .flat_map(|group| items(&group["rules"]));
     for rule in rules {
         let text = |name: &str| rule["annotations"][name].as_str().unwrap_or_default();
-        let quoted = ["action", "description"].into_iter().flat_map(|name| text(name).split('`').skip(1).step_by(2));
-        commands.extend(quoted.chain(text("summary").split("Run ").skip(1)).map(str::to_owned));
+        let quoted = ["action", "description"]
+            .into_iter()
+            .flat_map(|name| text(name).split('`').skip(1).step_by(2));
+        commands.extend(
+            quoted
+                .chain(text("summary").split("Run ").skip(1))
+                .map(str::to_owned),
+        );
     }
     let router = Router::prepare(&Wiring::default())?;
     let _running = serve(&router, &objects)?;
     for file in std::fs::read_dir(checkout().join("rules/runbooks"))? {
-        let path = format!("/runbooks/{}", file?.file_name().to_string_lossy().trim_end_matches(".md"));
+        let path = format!(
+            "/runbooks/{}",
+            file?.file_name().to_string_lossy().trim_end_matches(".md")
+        );
         let page = http::get(&router.url(&path))?;
         ensure!(page.status == 200, "{path}: {}", page.status);
         commands.extend(code(&page.text()));
@@ -77,10 +119,20 @@ pub(crate) fn all_commands() -> Result<BTreeSet<String>> {
 
 fn needs_package(command: &str) -> bool {
     let words: Vec<&str> = command.split([' ', '}']).collect();
-    let has = |names: &[&str]| words.iter().any(|word| names.iter().any(|name| word.starts_with(name)));
-    let is_program = has(&["gjallarhorn-exporter", "gjallarhorn-router", "promtool"]) && !has(&["kubectl"]);
+    let has = |names: &[&str]| {
+        words
+            .iter()
+            .any(|word| names.iter().any(|name| word.starts_with(name)))
+    };
+    let is_program =
+        has(&["gjallarhorn-exporter", "gjallarhorn-router", "promtool"]) && !has(&["kubectl"]);
     let is_unit = has(&["systemctl", "journalctl"]) && has(&["gjallarhorn", "prometheus"]);
-    let is_in_pod = has(&["/etc/gjallarhorn", "/etc/prometheus", "/var/lib/gjallarhorn", "http://localhost:"]);
+    let is_in_pod = has(&[
+        "/etc/gjallarhorn",
+        "/etc/prometheus",
+        "/var/lib/gjallarhorn",
+        "http://localhost:",
+    ]);
     // A single word is the name of a job or of a file.
     words.len() > 1 && (is_program || is_unit || is_in_pod)
 }
@@ -89,9 +141,17 @@ fn needs_package(command: &str) -> bool {
 #[ignore = "needs Helm"]
 fn no_alert_and_no_runbook_needs_a_package() -> Result<()> {
     let mut commands = all_commands()?;
-    ensure!(commands.len() > 300 && commands.contains("curl localhost:19137/explain/quorum"), "{commands:#?}");
-    commands.retain(|command| needs_package(command) && !FOR_PACKAGES.iter().any(|known| command.contains(known)));
-    ensure!(commands.is_empty(), "add these to templates/_commands.tpl of the chart: {commands:#?}");
+    ensure!(
+        commands.len() > 300 && commands.contains("curl localhost:19137/explain/quorum"),
+        "{commands:#?}"
+    );
+    commands.retain(|command| {
+        needs_package(command) && !FOR_PACKAGES.iter().any(|known| command.contains(known))
+    });
+    ensure!(
+        commands.is_empty(),
+        "add these to templates/_commands.tpl of the chart: {commands:#?}"
+    );
     Ok(())
 }
 
@@ -99,12 +159,23 @@ fn no_alert_and_no_runbook_needs_a_package() -> Result<()> {
 #[ignore = "needs Helm"]
 fn the_own_alerts_of_the_router_have_the_commands_after_a_restart_too() -> Result<()> {
     let (objects, phone) = (render()?, Peer::start(Limits::documented())?);
-    let router = Router::prepare(&Wiring { settle: "0s", ..Wiring::default() }.to_discord(&phone))?;
+    let router = Router::prepare(
+        &Wiring {
+            settle: "0s",
+            ..Wiring::default()
+        }
+        .to_discord(&phone),
+    )?;
     for host in ["odin", "pi-2"] {
         let mut running = serve(&router, &objects)?;
-        router.program("maintenance")?.args([host, "30m"]).run(DEFAULT_TIMEOUT)?;
+        router
+            .program("maintenance")?
+            .args([host, "30m"])
+            .run(DEFAULT_TIMEOUT)?;
         let end = format!("exec gjallarhorn-router-0 -- /gjallarhorn-router maintenance {host} 0s");
-        phone.wait_for_message(&end, DEFAULT_TIMEOUT, |message| message.everything().contains(&end))?;
+        phone.wait_for_message(&end, DEFAULT_TIMEOUT, |message| {
+            message.everything().contains(&end)
+        })?;
         running.terminate(DEFAULT_TIMEOUT)?;
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! A real Kubernetes API server accepts every object of the Helm chart and of the home cluster. Only `make prove` runs this.
+//! A real Kubernetes API server accepts every object of the Helm chart and of the home cluster.
+//! Only `make prove` runs this.
 
 use anyhow::{Result, ensure};
 use gjallarhorn_rig::kubernetes::ApiServer;
@@ -40,14 +41,18 @@ fn a_real_api_server_accepts_the_chart_and_the_home_cluster() -> Result<()> {
     let server = ApiServer::start()?;
     let checkout = format!("checkout='{}'\n", checkout().display());
     let applied = server.shell(&[checkout.as_str(), DEFINE, CHART, CLUSTER].concat())?;
-    for last in ["helmrelease.helm.toolkit.fluxcd.io/gjallarhorn ", "cronjob.batch/"] {
+    for last in [
+        "helmrelease.helm.toolkit.fluxcd.io/gjallarhorn ",
+        "cronjob.batch/",
+    ] {
         ensure!(applied.contains(last), "{last} was not applied:\n{applied}");
     }
     Ok(())
 }
 
-/// What the addon `observability` of MicroK8s 1.32 installs, as far as it selects: kube-prometheus-stack 45.5.0 as the release
-/// `kube-prom-stack`. `installed` lists the objects that its Prometheus and its Grafana take, and those that they should.
+/// What the addon `observability` of MicroK8s 1.32 installs, as far as it selects:
+/// kube-prometheus-stack 45.5.0 as the release `kube-prom-stack`. `installed` lists the objects
+/// that its Prometheus and its Grafana take, and those that they should.
 const ADDON: &str = r#"
 tools=$("$checkout/tests/rig/peers/manifests.sh")
 kubectl apply --server-side -f "$tools/addon" >&2
@@ -88,15 +93,32 @@ fn the_addon_of_microk8s_accepts_and_selects_the_chart_and_its_overlay() -> Resu
     let server = ApiServer::start()?;
     let said = server.shell(&format!("checkout='{}'\n{ADDON}", checkout().display()))?;
     let counts = |name: &str| {
-        let line = said.lines().find_map(|line| line.strip_prefix(name)?.strip_suffix(" counted")).unwrap_or_default();
-        line.split_whitespace().filter_map(|count| count.parse().ok()).collect::<Vec<usize>>()
+        let line = said
+            .lines()
+            .find_map(|line| line.strip_prefix(name)?.strip_suffix(" counted"))
+            .unwrap_or_default();
+        line.split_whitespace()
+            .filter_map(|count| count.parse().ok())
+            .collect::<Vec<usize>>()
     };
-    ensure!(matches!(counts("overlay")[..], [taken, all, 0, 0] if taken == all && all > 9), "{said}");
+    ensure!(
+        matches!(counts("overlay")[..], [taken, all, 0, 0] if taken == all && all > 9),
+        "{said}"
+    );
     let is_whole = |taken, all| taken == all && all > 0;
-    ensure!(matches!(counts("chart")[..], [a, b, c, d] if is_whole(a, b) && is_whole(c, d)), "{said}");
-    ensure!(counts("without-volume") == [1] && counts("with-volume") == [0], "{said}");
+    ensure!(
+        matches!(counts("chart")[..], [a, b, c, d] if is_whole(a, b) && is_whole(c, d)),
+        "{said}"
+    );
+    ensure!(
+        counts("without-volume") == [1] && counts("with-volume") == [0],
+        "{said}"
+    );
     // A Prometheus that has selected the chart so far keeps it.
-    ensure!(matches!(counts("both")[..], [0, rules, 0, dashboards] if rules > 0 && dashboards > 0), "{said}");
+    ensure!(
+        matches!(counts("both")[..], [0, rules, 0, dashboards] if rules > 0 && dashboards > 0),
+        "{said}"
+    );
     ensure!(!said.contains("unknown field"), "{said}");
     Ok(())
 }

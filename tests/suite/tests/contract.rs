@@ -1,4 +1,5 @@
-//! Checks the alert rules of this checkout: their metrics, annotations, runbooks, tests and notifications.
+//! Checks the alert rules of this checkout: their metrics, annotations, runbooks, tests and
+//! notifications.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -23,18 +24,26 @@ fn folder() -> PathBuf {
 
 fn check_all(check: impl Fn(&Alert) -> Vec<String>) -> Result<()> {
     let alerts = rules::load(&folder())?;
-    assert!(alerts.len() >= 20, "only {} alerts were found", alerts.len());
+    assert!(
+        alerts.len() >= 20,
+        "only {} alerts were found",
+        alerts.len()
+    );
     assert_eq!(alerts.iter().flat_map(check).collect::<Vec<_>>(), [""; 0]);
     Ok(())
 }
 
 #[test]
 fn the_rule_files_are_made_from_their_sources() -> Result<()> {
-    assert_eq!(gjallarhorn_xtask::rule_files(&checkout())?.findings()?, [""; 0]);
+    assert_eq!(
+        gjallarhorn_xtask::rule_files(&checkout())?.findings()?,
+        [""; 0]
+    );
     Ok(())
 }
 
-/// The definition of PrometheusRule in the addon `observability` of MicroK8s 1.32 (operator 0.63) refuses all other keys.
+/// The definition of PrometheusRule in the addon `observability` of MicroK8s 1.32 (operator 0.63)
+/// refuses all other keys.
 #[test]
 fn the_rules_have_only_keys_that_an_old_operator_knows() -> Result<()> {
     let mut keys = BTreeSet::new();
@@ -42,11 +51,31 @@ fn the_rules_have_only_keys_that_an_old_operator_knows() -> Result<()> {
         for file in tree::files(&set, ".yaml")? {
             let file: serde_json::Value = yaml_serde::from_str(&tree::read(&set.join(file))?)?;
             let groups = file["groups"].as_array().into_iter().flatten();
-            let rules = groups.clone().filter_map(|group| group["rules"].as_array()).flatten();
-            keys.extend(groups.chain(rules).filter_map(|one| one.as_object()).flat_map(|one| one.keys().cloned()));
+            let rules = groups
+                .clone()
+                .filter_map(|group| group["rules"].as_array())
+                .flatten();
+            keys.extend(
+                groups
+                    .chain(rules)
+                    .filter_map(|one| one.as_object())
+                    .flat_map(|one| one.keys().cloned()),
+            );
         }
     }
-    assert_eq!(Vec::from_iter(keys), ["alert", "annotations", "expr", "for", "labels", "name", "record", "rules"]);
+    assert_eq!(
+        Vec::from_iter(keys),
+        [
+            "alert",
+            "annotations",
+            "expr",
+            "for",
+            "labels",
+            "name",
+            "record",
+            "rules"
+        ]
+    );
     Ok(())
 }
 
@@ -64,7 +93,10 @@ fn no_second_series_makes_a_join_fail() -> Result<()> {
 #[test]
 fn the_wall_page_uses_known_metrics_and_labels() -> Result<()> {
     let metrics = KnownMetrics::of_checkout()?;
-    let findings: Vec<String> = wall::queries().iter().flat_map(|query| metrics.check(query, query)).collect();
+    let findings: Vec<String> = wall::queries()
+        .iter()
+        .flat_map(|query| metrics.check(query, query))
+        .collect();
     assert_eq!(findings, [""; 0]);
     Ok(())
 }
@@ -86,7 +118,13 @@ fn every_alert_has_a_runbook() -> Result<()> {
 #[test]
 fn every_essential_alert_has_a_reason_for_its_severity() -> Result<()> {
     let alerts = rules::load_set(&folder().join("essential"))?;
-    assert_eq!(alerts::check_table(&alerts, &tree::read(&checkout().join("docs/severities.md"))?), [""; 0]);
+    assert_eq!(
+        alerts::check_table(
+            &alerts,
+            &tree::read(&checkout().join("docs/severities.md"))?
+        ),
+        [""; 0]
+    );
     Ok(())
 }
 
@@ -101,7 +139,13 @@ fn all_texts_fit_on_a_lock_screen() -> Result<()> {
     let mut findings = Vec::new();
     for test in rule_tests::load(&folder())? {
         for expected in &test.exp_alerts {
-            let text = |key: &str| expected.annotations.get(key).map(String::as_str).unwrap_or_default();
+            let text = |key: &str| {
+                expected
+                    .annotations
+                    .get(key)
+                    .map(String::as_str)
+                    .unwrap_or_default()
+            };
             findings.extend(line::check_summary(&test.alertname, text("summary")));
             findings.extend(line::check_over(&test.alertname, text("over")));
         }
@@ -116,13 +160,18 @@ fn every_notification_fits_on_a_lock_screen_and_is_accepted_by_discord() -> Resu
     let mut findings = Vec::new();
     for (name, preview) in previews(&folder())? {
         findings.extend(line::check_line(&name, &preview.line));
-        findings.extend(refusal(&peer, &name, &request::create(&preview.discord)?.bytes)?);
+        findings.extend(refusal(
+            &peer,
+            &name,
+            &request::create(&preview.discord)?.bytes,
+        )?);
     }
     assert_eq!(findings, [""; 0]);
     Ok(())
 }
 
-/// The alerts whose whole message is a golden file: of each role, severity and layout. `docs/alerts.md` has the first line of all.
+/// The alerts whose whole message is a golden file: of each role, severity and layout.
+/// `docs/alerts.md` has the first line of all.
 const WHOLE_MESSAGES: [&str; 10] = [
     "AppDown",
     "BackupDataDropped",
@@ -148,9 +197,15 @@ fn whole_messages_are_golden() -> Result<()> {
         let Preview { discord, mail, .. } = &previews[name];
         let discord: serde_json::Value = serde_json::from_slice(&request::create(discord)?.bytes)?;
         // The style sheet is the same in all, and in a golden file of the engine.
-        let html = mail.html.split_once("</head>").map_or(mail.html.as_str(), |(_, body)| body).trim_start();
+        let html = mail
+            .html
+            .split_once("</head>")
+            .map_or(mail.html.as_str(), |(_, body)| body)
+            .trim_start();
         let (subject, text) = (&mail.subject, &mail.text);
-        let all = format!("# Mail\nSubject: {subject}\n\n{text}\n# Mail as HTML\n{html}\n# Discord\n{discord:#}");
+        let all = format!(
+            "# Mail\nSubject: {subject}\n\n{text}\n# Mail as HTML\n{html}\n# Discord\n{discord:#}"
+        );
         settings.bind(|| insta::assert_snapshot!(name, all));
     }
     Ok(())
@@ -158,29 +213,53 @@ fn whole_messages_are_golden() -> Result<()> {
 
 #[test]
 fn the_documents_have_the_line_of_every_alert() -> Result<()> {
-    assert_eq!(gjallarhorn_xtask::alerts::generate(&checkout())?.findings()?, [""; 0]);
+    assert_eq!(
+        gjallarhorn_xtask::alerts::generate(&checkout())?.findings()?,
+        [""; 0]
+    );
     Ok(())
 }
 
-/// Discord's limits for the size and content of a message, but not for their rate: all messages are sent at once.
+/// Discord's limits for the size and content of a message, but not for their rate: all messages are
+/// sent at once.
 fn without_rate_limit() -> Limits {
     let documented = Limits::documented();
-    Limits { global: Rate { count: u32::MAX, ..documented.global }, ..documented }
+    Limits {
+        global: Rate {
+            count: u32::MAX,
+            ..documented.global
+        },
+        ..documented
+    }
 }
 
 /// Sends a message to the fake Discord. Returns why it was refused.
 fn refusal(peer: &Peer, name: &str, body: &[u8]) -> Result<Option<String>> {
     let url = format!("{}?wait=true&with_components=true", peer.add_webhook(false));
     let reply = http::post(&url, &[], body)?;
-    let request = peer.requests().pop().unwrap_or_else(|| unreachable!("the request was answered"));
+    let request = peer
+        .requests()
+        .pop()
+        .unwrap_or_else(|| unreachable!("the request was answered"));
     let fine = reply.status == 200 && request.ignored.is_empty();
-    Ok((!fine).then(|| format!("{name}: {} ignoring {:?}: {}", reply.status, request.ignored, reply.text())))
+    Ok((!fine).then(|| {
+        format!(
+            "{name}: {} ignoring {:?}: {}",
+            reply.status,
+            request.ignored,
+            reply.text()
+        )
+    }))
 }
 
 #[test]
 fn only_heartbeats_have_no_notification() -> Result<()> {
     for (name, example) in rule_tests::examples(&rule_tests::load(&folder())?) {
-        assert_eq!(preview(&name, &example)?.is_none(), name == "Watchdog", "{name}");
+        assert_eq!(
+            preview(&name, &example)?.is_none(),
+            name == "Watchdog",
+            "{name}"
+        );
     }
     Ok(())
 }
@@ -190,9 +269,22 @@ fn only_heartbeats_have_no_notification() -> Result<()> {
 fn the_router_knows_which_alerts_explain_which_others() -> Result<()> {
     let cases = inhibitions::cases(&tree::read(&folder().join("tests/inhibitions.txt"))?)?;
     assert!(cases.len() > 20, "{} cases", cases.len());
-    let all: Vec<_> = cases.iter().flat_map(|case| case.announced.iter().chain(&case.explained)).collect();
-    let expected: BTreeSet<_> = cases.iter().flat_map(|case| &case.explained).cloned().collect();
-    assert_eq!(inhibitions::explained(all.iter().copied(), inhibit_rules(None)?), expected);
-    assert_eq!(inhibitions::explained(all.iter().rev().copied(), inhibit_rules(None)?), expected);
+    let all: Vec<_> = cases
+        .iter()
+        .flat_map(|case| case.announced.iter().chain(&case.explained))
+        .collect();
+    let expected: BTreeSet<_> = cases
+        .iter()
+        .flat_map(|case| &case.explained)
+        .cloned()
+        .collect();
+    assert_eq!(
+        inhibitions::explained(all.iter().copied(), inhibit_rules(None)?),
+        expected
+    );
+    assert_eq!(
+        inhibitions::explained(all.iter().rev().copied(), inhibit_rules(None)?),
+        expected
+    );
     Ok(())
 }

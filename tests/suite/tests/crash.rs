@@ -1,6 +1,9 @@
 //! The router is killed at seeded points of a storm: nothing acknowledged is lost.
 
-#![expect(clippy::disallowed_methods, reason = "the delay of alerts and the memory of programs are measured")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the delay of alerts and the memory of programs are measured"
+)]
 #![expect(clippy::print_stdout, reason = "the seed and the figures are printed")]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,8 +23,14 @@ use serde_json::{Value, json};
 
 use crate::storm::{Storm, Target, named};
 
-const SMALL: Storm = Storm { groups: 50, alerts: 4 };
-const LARGE: Storm = Storm { groups: 500, alerts: 20 };
+const SMALL: Storm = Storm {
+    groups: 50,
+    alerts: 4,
+};
+const LARGE: Storm = Storm {
+    groups: 500,
+    alerts: 20,
+};
 const KILLS: usize = 10;
 /// From the last webhook until everything is told, at the pace the peer allows, on a busy machine.
 const TOLD: Duration = Duration::from_secs(240);
@@ -32,9 +41,15 @@ const CRITICAL: Duration = Duration::from_secs(60);
 fn killed_ten_times_in_a_storm_and_nothing_acknowledged_is_lost() -> Result<()> {
     let target = Target::Discord(Peer::start(Limits::brisk())?);
     survive(SMALL, &target, "discord")?;
-    let Target::Discord(peer) = &target else { unreachable!() };
+    let Target::Discord(peer) = &target else {
+        unreachable!()
+    };
     let twice = duplicates(&peer.messages());
-    assert!(twice.len() <= KILLS, "{} told twice: {twice:#?}", twice.len());
+    assert!(
+        twice.len() <= KILLS,
+        "{} told twice: {twice:#?}",
+        twice.len()
+    );
     Ok(())
 }
 
@@ -62,7 +77,8 @@ macro_rules! ten_thousand {
 }
 ten_thousand!(discord: "discord", mail: "mail", ntfy: "ntfy", slack: "slack", slack_webhook: "slack webhook", telegram: "telegram");
 
-/// Sends a storm with kills, and waits until all of it has arrived. Returns how long the slowest critical alert took.
+/// Sends a storm with kills, and waits until all of it has arrived. Returns how long the slowest
+/// critical alert took.
 fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
     let (seed, folder, webhooks) = (seed(), temporary()?, storm.webhooks());
     let mut router = target.router(folder.path())?;
@@ -76,7 +92,9 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
             if kills.contains(&number) {
                 strike(&mut router, target, &mut dice)?;
             }
-            let reply = router.post(&body(alerts)).context("the router does not answer")?;
+            let reply = router
+                .post(&body(alerts))
+                .context("the router does not answer")?;
             ensure!(reply.status == 200, "{}", reply.text());
             accepted.push(Instant::now());
             Ok(())
@@ -85,34 +103,51 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
         sent.and(watcher.join().ok().context("the watcher has failed")?)
     });
     let arrived = arrived.with_context(|| format!("seed {seed}\n{}", router.log()))?;
-    ensure!(target.mistakes() == 0, "seed {seed}: requests were invalid or came too early");
+    ensure!(
+        target.mistakes() == 0,
+        "seed {seed}: requests were invalid or came too early"
+    );
     let critical = accepted.iter().zip(0..storm.groups).step_by(2);
-    let delays = critical.map(|(accepted, group)| arrived[&group].saturating_duration_since(*accepted));
+    let delays =
+        critical.map(|(accepted, group)| arrived[&group].saturating_duration_since(*accepted));
     let slowest = match name {
         "slack webhook" => slowest_by_ledger(storm, &mut router)?,
         _ => delays.max().context("no critical alert")?,
     };
     let (alerts, messages) = (storm.groups * storm.alerts, target.texts().len());
-    println!("{name}: {alerts} alerts in {messages} messages and files; the slowest critical one took {slowest:.1?}");
+    println!(
+        "{name}: {alerts} alerts in {messages} messages and files; the slowest critical one took {slowest:.1?}"
+    );
     Ok(slowest)
 }
 
-/// The longest time from a critical group's webhook to its first delivered message. Only the router knows which groups a digest
-/// has counted.
+/// The longest time from a critical group's webhook to its first delivered message. Only the router
+/// knows which groups a digest has counted.
 fn slowest_by_ledger(storm: Storm, router: &mut Router) -> Result<Duration> {
     router.terminate(TOLD)?;
     let episodes = history::episodes(router.state(), i64::MAX, usize::MAX)?;
     let mut slowest = 0;
-    for name in (0..storm.groups).step_by(2).map(|group| format!("Storm{group:02}")) {
-        let episode = episodes.iter().rfind(|episode| episode.alerts.contains(&name)).context(name.clone())?;
+    for name in (0..storm.groups)
+        .step_by(2)
+        .map(|group| format!("Storm{group:02}"))
+    {
+        let episode = episodes
+            .iter()
+            .rfind(|episode| episode.alerts.contains(&name))
+            .context(name.clone())?;
         let is_delivered = |text: &str| !text.contains(", failed") && !text.contains("no answer");
-        let first = episode.messages.iter().find(|message| is_delivered(&message.text));
-        slowest = slowest.max(first.with_context(|| format!("{name}: {episode:?}"))?.at_ms - episode.at_ms);
+        let first = episode
+            .messages
+            .iter()
+            .find(|message| is_delivered(&message.text));
+        slowest = slowest
+            .max(first.with_context(|| format!("{name}: {episode:?}"))?.at_ms - episode.at_ms);
     }
     Ok(Duration::from_millis(slowest.try_into()?))
 }
 
-/// When each group had arrived whole. `sent_at` is set after the last webhook, to `None` if one has failed.
+/// When each group had arrived whole. `sent_at` is set after the last webhook, to `None` if one has
+/// failed.
 fn watch(
     storm: Storm,
     target: &Target,
@@ -121,8 +156,18 @@ fn watch(
 ) -> Result<BTreeMap<u64, Instant>> {
     let (mut arrived, mut requests) = (BTreeMap::new(), 0);
     while (arrived.len() as u64) < storm.groups && sent_at.get() != Some(&None) {
-        let waited = sent_at.get().copied().flatten().map(|at| at.elapsed()).unwrap_or_default();
-        ensure!(waited < TOLD, "{} of {} groups have arrived", arrived.len(), storm.groups);
+        let waited = sent_at
+            .get()
+            .copied()
+            .flatten()
+            .map(|at| at.elapsed())
+            .unwrap_or_default();
+        ensure!(
+            waited < TOLD,
+            "{} of {} groups have arrived",
+            arrived.len(),
+            storm.groups
+        );
         std::thread::sleep(Duration::from_secs(1));
         if std::mem::replace(&mut requests, target.requests()) == requests {
             continue;
@@ -132,9 +177,9 @@ fn watch(
         // A webhook of Slack takes no file, so most alerts of a digest are only counted.
         let is_counted = name == "slack webhook"
             && texts.iter().map(|text| counted(text)).sum::<u64>() >= storm.groups * storm.alerts;
-        for group in (0..storm.groups)
-            .filter(|group| is_counted || told.range((*group, 0)..(group + 1, 0)).count() as u64 == storm.alerts)
-        {
+        for group in (0..storm.groups).filter(|group| {
+            is_counted || told.range((*group, 0)..(group + 1, 0)).count() as u64 == storm.alerts
+        }) {
             arrived.entry(group).or_insert(now);
         }
     }
@@ -143,7 +188,12 @@ fn watch(
 
 /// The alerts that a message names or counts.
 fn counted(text: &str) -> u64 {
-    let more = text.lines().find_map(|line| line.strip_prefix("… and ")?.strip_suffix(" more")?.parse().ok());
+    let more = text.lines().find_map(|line| {
+        line.strip_prefix("… and ")?
+            .strip_suffix(" more")?
+            .parse()
+            .ok()
+    });
     named(text).len() as u64 + more.unwrap_or(0)
 }
 
@@ -154,13 +204,20 @@ fn beside_alertmanager(name: &str) -> Result<()> {
     let webhook = json!({"url": router.url("/v1/alertmanager"), "http_config": {"authorization": {"credentials": router.token()}}});
     let route = json!({"receiver": "router", "group_by": ["alertname", "instance"], "group_wait": "1s", "group_interval": "5s"});
     let alertmanager = Alertmanager::configured(
-        &json!({"route": route, "receivers": [{"name": "router", "webhook_configs": [webhook]}]}).to_string(),
+        &json!({"route": route, "receivers": [{"name": "router", "webhook_configs": [webhook]}]})
+            .to_string(),
     )?;
-    let processes = [router.pid().context("the router does not run")?, alertmanager.pid()];
+    let processes = [
+        router.pid().context("the router does not run")?,
+        alertmanager.pid(),
+    ];
     let report = |what: &str, key: &str| {
         let [ours, theirs] = processes.map(|pid| kibibytes(pid, key));
         let (ours, theirs) = (ours?, theirs?);
-        println!("{name}: {what} {ours} KiB, {:.2} times Alertmanager's {theirs} KiB", ours / theirs);
+        println!(
+            "{name}: {what} {ours} KiB, {:.2} times Alertmanager's {theirs} KiB",
+            ours / theirs
+        );
         anyhow::Ok(())
     };
     report("idle", "VmRSS:")?;
@@ -175,7 +232,10 @@ fn beside_alertmanager(name: &str) -> Result<()> {
         std::thread::sleep(Duration::from_millis(20));
     }
     watch(LARGE, &target, name, &OnceLock::from(Some(Instant::now())))?;
-    ensure!(target.mistakes() == 0, "requests were invalid or came too early");
+    ensure!(
+        target.mistakes() == 0,
+        "requests were invalid or came too early"
+    );
     report("peak", "VmHWM:")
 }
 
@@ -199,14 +259,16 @@ fn points(dice: &mut Dice, below: u64) -> BTreeSet<u64> {
     points
 }
 
-/// Kills the router at a moment that depends on what it is doing: as the peer receives one of its next requests, or at once
-/// when none comes.
+/// Kills the router at a moment that depends on what it is doing: as the peer receives one of its
+/// next requests, or at once when none comes.
 fn strike(router: &mut Router, target: &Target, dice: &mut Dice) -> Result<()> {
     let before = target.requests();
     let further = usize::try_from(dice.below(3)).unwrap_or(0);
-    drop(until("a request to be killed in", Duration::from_secs(1), || {
-        (target.requests() >= before + further).then_some(())
-    }));
+    drop(until(
+        "a request to be killed in",
+        Duration::from_secs(1),
+        || (target.requests() >= before + further).then_some(()),
+    ));
     router.kill()?;
     target.forgive();
     router.start()
@@ -214,7 +276,9 @@ fn strike(router: &mut Router, target: &Target, dice: &mut Dice) -> Result<()> {
 
 /// A seed of its own for every run, printed, or the one that `GJALLARHORN_SEED` names.
 fn seed() -> u64 {
-    std::env::var_os("GJALLARHORN_SEED").and_then(|seed| seed.to_str()?.parse().ok()).unwrap_or_else(unix_now)
+    std::env::var_os("GJALLARHORN_SEED")
+        .and_then(|seed| seed.to_str()?.parse().ok())
+        .unwrap_or_else(unix_now)
 }
 
 /// New messages that say the same as an earlier one.

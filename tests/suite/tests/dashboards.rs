@@ -1,5 +1,6 @@
-//! Checks the dashboards: the JSON is generated from the sources, it passes all checks, and every query has a result in a
-//! Prometheus that scraped real programs. So has every query of the router's wall page. `shown` checks what the panels say.
+//! Checks the dashboards: the JSON is generated from the sources, it passes all checks, and every
+//! query has a result in a Prometheus that scraped real programs. So has every query of the
+//! router's wall page. `shown` checks what the panels say.
 
 mod answered;
 mod house;
@@ -37,29 +38,43 @@ fn folder() -> PathBuf {
 /// The JSON of all dashboards.
 fn generated() -> Result<Vec<Value>> {
     let files = tree::files(&folder(), ".json")?;
-    files.iter().map(|file| Ok(serde_json::from_str(&tree::read(&folder().join(file))?)?)).collect()
+    files
+        .iter()
+        .map(|file| Ok(serde_json::from_str(&tree::read(&folder().join(file))?)?))
+        .collect()
 }
 
 #[test]
 fn every_file_is_generated_from_its_source() -> Result<()> {
-    assert_eq!(gjallarhorn_xtask::dashboards::generate(&checkout())?.findings()?, [""; 0]);
+    assert_eq!(
+        gjallarhorn_xtask::dashboards::generate(&checkout())?.findings()?,
+        [""; 0]
+    );
     Ok(())
 }
 
-/// The README puts all files into one ConfigMap. `kubectl apply` copies that of the chart into an annotation, with escaped quotes.
+/// The README puts all files into one ConfigMap. `kubectl apply` copies that of the chart into an
+/// annotation, with escaped quotes.
 #[test]
 fn the_files_fit_into_config_maps() -> Result<()> {
     let texts: Vec<String> = generated()?.iter().map(file::text).collect();
     let all: usize = texts.iter().map(String::len).sum();
-    let escaped: Vec<usize> = texts.into_iter().map(|text| Value::from(text).to_string().len()).collect();
-    assert!(escaped.iter().all(|size| *size < 250 << 10) && all < 1000 << 10, "{all} in all, escaped: {escaped:?}");
+    let escaped: Vec<usize> = texts
+        .into_iter()
+        .map(|text| Value::from(text).to_string().len())
+        .collect();
+    assert!(
+        escaped.iter().all(|size| *size < 250 << 10) && all < 1000 << 10,
+        "{all} in all, escaped: {escaped:?}"
+    );
     Ok(())
 }
 
 #[test]
 fn every_dashboard_passes_all_checks() -> Result<()> {
     let metrics = KnownMetrics::of_checkout()?.with_foreign(ALERTS)?;
-    let check = |dashboard: &Value| [checks::check(dashboard, &metrics), layout::check(dashboard)].concat();
+    let check =
+        |dashboard: &Value| [checks::check(dashboard, &metrics), layout::check(dashboard)].concat();
     let findings: Vec<String> = generated()?.iter().flat_map(check).collect();
     assert_eq!(findings, [""; 0]);
     Ok(())

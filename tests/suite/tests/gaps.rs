@@ -1,4 +1,5 @@
-//! Takes the data of every shipped alert away while it fires. promtool evaluates the rules, and the router's engine makes the messages.
+//! Takes the data of every shipped alert away while it fires. promtool evaluates the rules, and the
+//! router's engine makes the messages.
 
 #![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
 
@@ -68,26 +69,43 @@ fn rules_of(group: &Value) -> impl Iterator<Item = &Value> {
 
 /// The alert that a rule belongs to; `None` for those that all alerts of a group share.
 fn owner(rule: &Value) -> Option<&str> {
-    rule["alert"].as_str().or(rule["labels"]["alertname"].as_str())
+    rule["alert"]
+        .as_str()
+        .or(rule["labels"]["alertname"].as_str())
 }
 
 impl Rules {
     fn of(case: &Case, groups: &[Value]) -> Result<Self> {
-        let group = groups.iter().find(|group| rules_of(group).any(|rule| owner(rule) == Some(&case.alert)));
+        let group = groups
+            .iter()
+            .find(|group| rules_of(group).any(|rule| owner(rule) == Some(&case.alert)));
         let group = group.context("no such alert")?;
-        let rules: Vec<&Value> =
-            rules_of(group).filter(|rule| owner(rule).is_none_or(|name| name == case.alert)).collect();
-        let mut own = rules.iter().filter(|rule| rule["labels"]["severity"] == case.severity);
-        let alert = own.find(|rule| rule["alert"].is_string()).context("no such severity")?;
-        let wait = alert["for"].as_str().or_else(|| Some(alert["expr"].as_str()?.rsplit_once(">= ")?.1));
+        let rules: Vec<&Value> = rules_of(group)
+            .filter(|rule| owner(rule).is_none_or(|name| name == case.alert))
+            .collect();
+        let mut own = rules
+            .iter()
+            .filter(|rule| rule["labels"]["severity"] == case.severity);
+        let alert = own
+            .find(|rule| rule["alert"].is_string())
+            .context("no such severity")?;
+        let wait = alert["for"]
+            .as_str()
+            .or_else(|| Some(alert["expr"].as_str()?.rsplit_once(">= ")?.1));
         let names_it = |rule: &&Value| {
             let mut words = rule["expr"].as_str().unwrap_or_default().split(['"', '|']);
             rule["labels"]["alert_state"] == "removed" && words.any(|word| word == case.alert)
         };
-        let mut watchdog: Vec<Value> =
-            groups.iter().flat_map(rules_of).filter(|rule| rule["alert"] == "Watchdog").cloned().collect();
+        let mut watchdog: Vec<Value> = groups
+            .iter()
+            .flat_map(rules_of)
+            .filter(|rule| rule["alert"] == "Watchdog")
+            .cloned()
+            .collect();
         // Only its evidence matters here, and its recording rules would double the time.
-        watchdog.iter_mut().for_each(|rule| rule["expr"] = "vector(1)".into());
+        watchdog
+            .iter_mut()
+            .for_each(|rule| rule["expr"] = "vector(1)".into());
         Ok(Self {
             wait: wait.unwrap_or("0").trim_end_matches('s').parse()?,
             tells_removal: rules.iter().any(names_it),
@@ -110,7 +128,12 @@ struct Course {
 impl Course {
     /// Healthy at first, then the fault until the alert fires.
     fn until_it_fires(case: &Case, rules: &Rules, intervals: Intervals) -> Self {
-        let mut course = Self { phases: Vec::new(), intervals, change: Change::Label, ages: &[Age::Old] };
+        let mut course = Self {
+            phases: Vec::new(),
+            intervals,
+            change: Change::Label,
+            ages: &[Age::Old],
+        };
         course.add(Column::Healthy, (16 * MINUTE).max(case.after));
         course.add(Column::Fault, rules.wait + 24 * MINUTE);
         course
@@ -122,7 +145,12 @@ impl Course {
 
     fn without(&mut self, column: Column, seconds: u64, missing: BTreeSet<String>) {
         let seconds = seconds.next_multiple_of(self.intervals.scrape);
-        self.phases.push(Phase { seconds, column, missing, ages: self.ages });
+        self.phases.push(Phase {
+            seconds,
+            column,
+            missing,
+            ages: self.ages,
+        });
     }
 
     /// Some metrics are away, and come back with the fault.
@@ -141,8 +169,10 @@ impl Course {
         std::fs::write(&file, json!({"groups": rules.groups}).to_string())?;
         let Intervals { scrape, evaluation } = self.intervals;
         let times = (case.after..self.now()).step_by(evaluation as usize);
-        let ask =
-            |time| [&case.alert, "Watchdog"].map(|name| json!({"alertname": name, "eval_time": format!("{time}s")}));
+        let ask = |time| {
+            [&case.alert, "Watchdog"]
+                .map(|name| json!({"alertname": name, "eval_time": format!("{time}s")}))
+        };
         let test = json!({
             "rule_files": [file],
             "evaluation_interval": format!("{evaluation}s"),
@@ -155,14 +185,20 @@ impl Course {
         });
         let alerts = promtool::alerts(&promtool::differences(&test.to_string())?)?;
         let mut phone = Phone::new(START_HOUR)?;
-        // An alert that a target is down has a variant without `instance`, which rightly fires when no target is left.
-        let is_selected = |labels: &Labels| labels["severity"] == case.severity && labels["alertname"] == case.alert;
-        let has_host =
-            alerts.values().flat_map(Firing::keys).any(|one| is_selected(one) && one.contains_key("instance"));
+        // An alert that a target is down has a variant without `instance`, which rightly fires when
+        // no target is left.
+        let is_selected = |labels: &Labels| {
+            labels["severity"] == case.severity && labels["alertname"] == case.alert
+        };
+        let has_host = alerts
+            .values()
+            .flat_map(Firing::keys)
+            .any(|one| is_selected(one) && one.contains_key("instance"));
         for time in times {
             let mut firing = alerts.get(&time).cloned().unwrap_or_default();
             firing.retain(|one, _| {
-                one["alertname"] == "Watchdog" || is_selected(one) && one.contains_key("instance") == has_host
+                one["alertname"] == "Watchdog"
+                    || is_selected(one) && one.contains_key("instance") == has_host
             });
             phone.evaluated(time, &firing.into_iter().map(at_least_a_warning).collect())?;
         }
@@ -179,8 +215,14 @@ fn at_least_a_warning((mut labels, annotations): (Labels, Labels)) -> (Labels, L
 }
 
 fn show(messages: &[Message]) -> String {
-    let line =
-        |one: &Message| format!("{:>7} s {} {}\n", one.second, if one.rings { "rings" } else { "     " }, one.line);
+    let line = |one: &Message| {
+        format!(
+            "{:>7} s {} {}\n",
+            one.second,
+            if one.rings { "rings" } else { "     " },
+            one.line
+        )
+    };
     messages.iter().map(line).collect()
 }
 
@@ -192,13 +234,20 @@ fn is_green(message: &Message) -> bool {
 fn check_rings(messages: &[Message]) -> Result<()> {
     let first = messages.first().context("it does not fire")?;
     ensure!(first.rings, "the first message does not ring");
-    let is_reminder =
-        |message: &Message| message.second >= first.second + 239 * MINUTE && message.line.contains("still");
-    ensure!(messages[1..].iter().all(|message| !message.rings || is_reminder(message)), "it rings again");
+    let is_reminder = |message: &Message| {
+        message.second >= first.second + 239 * MINUTE && message.line.contains("still")
+    };
+    ensure!(
+        messages[1..]
+            .iter()
+            .all(|message| !message.rings || is_reminder(message)),
+        "it rings again"
+    );
     Ok(())
 }
 
-/// Returns the seconds from the recovery to its message, without the time that the rule needs by its nature.
+/// Returns the seconds from the recovery to its message, without the time that the rule needs by
+/// its nature.
 fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64> {
     let mut course = Course::until_it_fires(case, rules, intervals);
     let (fires, all) = (course.now(), case.metrics());
@@ -225,19 +274,43 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
     let check = || {
         check_rings(&messages)?;
         ensure!(messages[0].second < fires, "it fires late");
-        ensure!(!messages.iter().any(|one| (fires..short_gap_ends).contains(&one.second)), "one failed scrape is told");
-        let (before, after): (Vec<_>, Vec<_>) = messages.iter().partition(|message| message.second < recovery);
-        let has_ended = |message: &&Message| is_green(message) || message.line.contains(": removed,");
-        ensure!(!before.iter().any(has_ended), "it ends while the fault stands");
-        let says_unknown =
-            |second| before.iter().rfind(|one| one.second < second).is_some_and(|one| one.line.starts_with('❔'));
-        // A rule about events knows of them until its window has passed. Some faults are that there is no data.
-        let is_unknown = says_unknown(long_gap_ends) || case.within + 15 * MINUTE > long_gap || all.is_empty();
+        ensure!(
+            !messages
+                .iter()
+                .any(|one| (fires..short_gap_ends).contains(&one.second)),
+            "one failed scrape is told"
+        );
+        let (before, after): (Vec<_>, Vec<_>) = messages
+            .iter()
+            .partition(|message| message.second < recovery);
+        let has_ended =
+            |message: &&Message| is_green(message) || message.line.contains(": removed,");
+        ensure!(
+            !before.iter().any(has_ended),
+            "it ends while the fault stands"
+        );
+        let says_unknown = |second| {
+            before
+                .iter()
+                .rfind(|one| one.second < second)
+                .is_some_and(|one| one.line.starts_with('❔'))
+        };
+        // A rule about events knows of them until its window has passed. Some faults are that there
+        // is no data.
+        let is_unknown =
+            says_unknown(long_gap_ends) || case.within + 15 * MINUTE > long_gap || all.is_empty();
         ensure!(is_unknown, "the missing data is not told");
-        ensure!(!says_unknown(recovery), "it is still unknown when data is back");
+        ensure!(
+            !says_unknown(recovery),
+            "it is still unknown when data is back"
+        );
         // The edit, and for a critical alert a line that says so too.
         let green: Vec<_> = after.iter().filter(|message| is_green(message)).collect();
-        ensure!(green.len() == if case.severity == "critical" { 2 } else { 1 }, "{} green messages", green.len());
+        ensure!(
+            green.len() == if case.severity == "critical" { 2 } else { 1 },
+            "{} green messages",
+            green.len()
+        );
         Ok((green[0].second - recovery).saturating_sub(case.within))
     };
     check().with_context(|| format!("recovery at {recovery} s\n{}", show(&messages)))
@@ -247,8 +320,14 @@ fn ends_as_removed(case: &Case, rules: &Rules, intervals: Intervals) -> Result<(
     let mut course = Course::until_it_fires(case, rules, intervals);
     course.add(Column::Removed, case.within + 16 * MINUTE);
     let messages = course.messages(case, rules)?;
-    let is_removed = messages.last().is_some_and(|message| message.line.contains(": removed,"));
-    ensure!(is_removed && !messages.iter().any(is_green), "it does not end as removed:\n{}", show(&messages));
+    let is_removed = messages
+        .last()
+        .is_some_and(|message| message.line.contains(": removed,"));
+    ensure!(
+        is_removed && !messages.iter().any(is_green),
+        "it does not end as removed:\n{}",
+        show(&messages)
+    );
     check_rings(&messages)
 }
 
@@ -256,14 +335,26 @@ fn takes_hours(case: &Case) -> bool {
     case.after + case.within < 86_400
 }
 
-/// Checks these cases. `GJALLARHORN_ALERTS` selects the alerts whose name contains one of its words.
-fn for_each(is_included: impl Fn(&Case) -> bool, check: impl Fn(&Case, &Rules) -> Result<()>) -> Result<()> {
-    let only = std::env::var_os("GJALLARHORN_ALERTS").unwrap_or_default().to_string_lossy().into_owned();
-    let is_wanted = |case: &Case| only.split(' ').any(|word| case.alert.contains(word)) && is_included(case);
+/// Checks these cases. `GJALLARHORN_ALERTS` selects the alerts whose name contains one of its
+/// words.
+fn for_each(
+    is_included: impl Fn(&Case) -> bool,
+    check: impl Fn(&Case, &Rules) -> Result<()>,
+) -> Result<()> {
+    let only = std::env::var_os("GJALLARHORN_ALERTS")
+        .unwrap_or_default()
+        .to_string_lossy()
+        .into_owned();
+    let is_wanted =
+        |case: &Case| only.split(' ').any(|word| case.alert.contains(word)) && is_included(case);
     let (groups, mut wrong, mut count) = (groups_in(&checkout())?, Vec::new(), 0);
     for case in cases()?.into_iter().filter(is_wanted) {
         let result = check(&case, &Rules::of(&case, &groups)?);
-        wrong.extend(result.err().map(|error| format!("{} {}: {error:#}", case.alert, case.severity)));
+        wrong.extend(
+            result
+                .err()
+                .map(|error| format!("{} {}: {error:#}", case.alert, case.severity)),
+        );
         count += 1;
     }
     println!("{count} rules");
@@ -276,21 +367,41 @@ fn run(intervals: Intervals, limit: u64, is_included: fn(&Case) -> bool) -> Resu
     for_each(is_included, |case, rules| {
         let seconds = outlasts_gaps(case, rules, intervals)?;
         ensure!(seconds <= limit, "the recovery takes {seconds} s");
-        if case.can_be_removed() { ends_as_removed(case, rules, intervals) } else { Ok(()) }
+        if case.can_be_removed() {
+            ends_as_removed(case, rules, intervals)
+        } else {
+            Ok(())
+        }
     })
 }
 
 #[test]
 fn every_rule_has_a_case() -> Result<()> {
     let (groups, cases) = (groups_in(&checkout())?, cases()?);
-    let alerts =
-        groups.iter().flat_map(rules_of).filter(|rule| rule["alert"].is_string() && rule["alert"] != "Watchdog");
-    let shipped: BTreeSet<_> =
-        alerts.map(|rule| (rule["alert"].as_str(), rule["labels"]["severity"].as_str())).collect();
-    assert_eq!(shipped, cases.iter().map(|case| (Some(&*case.alert), Some(&*case.severity))).collect());
+    let alerts = groups
+        .iter()
+        .flat_map(rules_of)
+        .filter(|rule| rule["alert"].is_string() && rule["alert"] != "Watchdog");
+    let shipped: BTreeSet<_> = alerts
+        .map(|rule| (rule["alert"].as_str(), rule["labels"]["severity"].as_str()))
+        .collect();
+    assert_eq!(
+        shipped,
+        cases
+            .iter()
+            .map(|case| (Some(&*case.alert), Some(&*case.severity)))
+            .collect()
+    );
     // These two take a day to say so. rules/tests/changing-days.yaml has them.
-    for case in cases.iter().filter(|case| !["PiFanGone", "PiSensorLost"].contains(&&*case.alert)) {
-        assert!(case.can_be_removed() || !Rules::of(case, &groups)?.tells_removal, "{}", case.alert);
+    for case in cases
+        .iter()
+        .filter(|case| !["PiFanGone", "PiSensorLost"].contains(&&*case.alert))
+    {
+        assert!(
+            case.can_be_removed() || !Rules::of(case, &groups)?.tells_removal,
+            "{}",
+            case.alert
+        );
     }
     Ok(())
 }
@@ -298,10 +409,18 @@ fn every_rule_has_a_case() -> Result<()> {
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_at_two_minutes() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, takes_hours)
+    run(
+        Intervals {
+            scrape: 120,
+            evaluation: 120,
+        },
+        6 * MINUTE,
+        takes_hours,
+    )
 }
 
-/// One alert of each form, for a quick run: plain, with `while`, `clears_after`, `subject`, a recorded term, and two severities.
+/// One alert of each form, for a quick run: plain, with `while`, `clears_after`, `subject`, a
+/// recorded term, and two severities.
 #[test]
 #[ignore = "needs promtool"]
 fn each_form_of_alert_outlasts_missing_data() -> Result<()> {
@@ -314,23 +433,51 @@ fn each_form_of_alert_outlasts_missing_data() -> Result<()> {
         "ExporterDown",
         "BackupOverdue",
     ];
-    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, |case| FORMS.contains(&&*case.alert))
+    run(
+        Intervals {
+            scrape: 120,
+            evaluation: 120,
+        },
+        6 * MINUTE,
+        |case| FORMS.contains(&&*case.alert),
+    )
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn alerts_that_take_days_outlast_missing_data() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, |case| !takes_hours(case))
+    run(
+        Intervals {
+            scrape: 120,
+            evaluation: 120,
+        },
+        6 * MINUTE,
+        |case| !takes_hours(case),
+    )
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_at_15_seconds() -> Result<()> {
-    run(Intervals { scrape: 15, evaluation: 15 }, 2 * MINUTE, takes_hours)
+    run(
+        Intervals {
+            scrape: 15,
+            evaluation: 15,
+        },
+        2 * MINUTE,
+        takes_hours,
+    )
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_if_scrapes_are_rarer_than_evaluations() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 30 }, 6 * MINUTE, takes_hours)
+    run(
+        Intervals {
+            scrape: 120,
+            evaluation: 30,
+        },
+        6 * MINUTE,
+        takes_hours,
+    )
 }

@@ -15,8 +15,14 @@ const TIMEOUT: Duration = Duration::from_secs(7000);
 fn nothing_rings_in_a_healthy_fortnight() -> Result<()> {
     let folder = temporary()?;
     let file = folder.path().join("fortnight.yaml");
-    std::fs::write(&file, healthy_cluster::test(&checkout(), &["essential", "house"])?)?;
-    let said = peer("promtool").args(["test", "rules"]).arg(&file).run(TIMEOUT)?;
+    std::fs::write(
+        &file,
+        healthy_cluster::test(&checkout(), &["essential", "house"])?,
+    )?;
+    let said = peer("promtool")
+        .args(["test", "rules"])
+        .arg(&file)
+        .run(TIMEOUT)?;
     assert!(said.contains("SUCCESS"), "{said}");
     Ok(())
 }

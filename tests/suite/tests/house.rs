@@ -14,7 +14,8 @@ fn crates_have_only_allowed_dependencies() -> Result<()> {
     Ok(())
 }
 
-/// Tests build the programs with `cargo build --workspace`. With other features than `cargo test`, it would compile everything again.
+/// Tests build the programs with `cargo build --workspace`. With other features than `cargo test`,
+/// it would compile everything again.
 #[test]
 fn tests_add_no_feature_to_a_library_of_the_programs() -> Result<()> {
     let libraries = |edges| -> Result<BTreeSet<String>> {
@@ -30,11 +31,21 @@ fn tests_add_no_feature_to_a_library_of_the_programs() -> Result<()> {
             edges,
         ]);
         let output = cargo.current_dir(checkout()).output()?;
-        ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        Ok(String::from_utf8(output.stdout)?.lines().map(|line| line.replace(" (*)", "")).collect())
+        ensure!(
+            output.status.success(),
+            "{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
+        Ok(String::from_utf8(output.stdout)?
+            .lines()
+            .map(|line| line.replace(" (*)", ""))
+            .collect())
     };
     let changed = &libraries("normal,build")? - &libraries("normal,build,dev")?;
-    assert!(changed.is_empty(), "add the features that tests use to tests/rig/Cargo.toml, for {changed:?}");
+    assert!(
+        changed.is_empty(),
+        "add the features that tests use to tests/rig/Cargo.toml, for {changed:?}"
+    );
     Ok(())
 }
 
@@ -42,7 +53,10 @@ fn tests_add_no_feature_to_a_library_of_the_programs() -> Result<()> {
 fn every_path_in_the_tables_of_the_architecture_exists() -> Result<()> {
     let root = checkout();
     let document = tree::read(&root.join("ARCHITECTURE.md"))?;
-    assert_eq!(architecture::missing_paths(&document, &tree::files(&root, "")?), [""; 0]);
+    assert_eq!(
+        architecture::missing_paths(&document, &tree::files(&root, "")?),
+        [""; 0]
+    );
     Ok(())
 }
 
@@ -55,7 +69,10 @@ fn links_in_documents_lead_to_a_file_and_a_heading() -> Result<()> {
 #[test]
 fn commands_in_documents_are_valid_and_name_what_exists() -> Result<()> {
     let root = checkout();
-    let findings: Vec<_> = commands::of_checkout(&root)?.iter().flat_map(|line| line.findings(&root)).collect();
+    let findings: Vec<_> = commands::of_checkout(&root)?
+        .iter()
+        .flat_map(|line| line.findings(&root))
+        .collect();
     assert!(findings.is_empty(), "{}", findings.join("\n"));
     Ok(())
 }
@@ -64,10 +81,18 @@ fn commands_in_documents_are_valid_and_name_what_exists() -> Result<()> {
 #[test]
 fn no_symbolic_link_leads_out_of_the_repository() -> Result<()> {
     let root = checkout();
-    for link in tree::with_fixtures(&root)?.into_iter().filter(|file| root.join(file).is_symlink()) {
+    for link in tree::with_fixtures(&root)?
+        .into_iter()
+        .filter(|file| root.join(file).is_symlink())
+    {
         let target = root.join(&link).read_link()?;
         let up = target.iter().filter(|part| *part == "..").count();
-        assert!(target.is_relative() && up < link.iter().count(), "{} leads to {}", link.display(), target.display());
+        assert!(
+            target.is_relative() && up < link.iter().count(),
+            "{} leads to {}",
+            link.display(),
+            target.display()
+        );
     }
     Ok(())
 }
@@ -76,11 +101,18 @@ fn no_symbolic_link_leads_out_of_the_repository() -> Result<()> {
 #[test]
 fn nothing_leads_to_an_address_that_is_not_ours() -> Result<()> {
     let root = checkout();
-    let has_address =
-        |text: String| ["github.com", "ghcr.io"].iter().any(|host| text.contains(&format!("{host}/gjallarhorn")));
-    let files = tree::files(&root, "")?.into_iter().filter(|file| tree::read(&root.join(file)).is_ok_and(has_address));
+    let has_address = |text: String| {
+        ["github.com", "ghcr.io"]
+            .iter()
+            .any(|host| text.contains(&format!("{host}/gjallarhorn")))
+    };
+    let files = tree::files(&root, "")?
+        .into_iter()
+        .filter(|file| tree::read(&root.join(file)).is_ok_and(has_address));
     assert_eq!(
-        files.map(|file| file.display().to_string()).collect::<Vec<_>>(),
+        files
+            .map(|file| file.display().to_string())
+            .collect::<Vec<_>>(),
         [
             "alert-router/engine/src/render/links.rs",
             "deploy/helm/gjallarhorn/templates/_helpers.tpl",

@@ -1,7 +1,10 @@
-//! A Debian with systemd on which the packages are installed with the commands of README.md. Prometheus, Alertmanager and the Discord
-//! server run on this machine.
+//! A Debian with systemd on which the packages are installed with the commands of README.md.
+//! Prometheus, Alertmanager and the Discord server run on this machine.
 
-#![expect(clippy::print_stdout, reason = "the commands and their output are the transcript of an installation")]
+#![expect(
+    clippy::print_stdout,
+    reason = "the commands and their output are the transcript of an installation"
+)]
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -63,23 +66,39 @@ pub(crate) struct Host<M> {
 
 impl<M: Machine> Host<M> {
     /// Boots the machine `name` with these forwarded ports, and starts what watches it.
-    pub(crate) fn start(name: &'static str, boot: impl FnOnce(&[(u16, u16)]) -> Result<M>) -> Result<Self> {
-        let (discord, router) = (Peer::start(Limits::documented())?, Router::prepare(&Wiring::default())?);
+    pub(crate) fn start(
+        name: &'static str,
+        boot: impl FnOnce(&[(u16, u16)]) -> Result<M>,
+    ) -> Result<Self> {
+        let (discord, router) = (
+            Peer::start(Limits::documented())?,
+            Router::prepare(&Wiring::default())?,
+        );
         let exporter_port = free_port()?;
         let machine = boot(&[(exporter_port, 19134), (router.port, 19193)])?;
         machine.shell(&FORWARD.replace("PORT", &discord.address().port().to_string()))?;
         machine.shell("printf '#!/bin/sh\\nexec \"$@\"\\n' >/usr/local/bin/sudo && chmod +x /usr/local/bin/sudo")?;
         let alertmanager = Alertmanager::start(&router)?;
         let exporters = [(exporter_port, name.to_owned())];
-        let prometheus = Prometheus::start(&exporters, Pace::Shipped, Some((&router, &alertmanager)))?;
-        Ok(Self { discord, router, _prometheus: prometheus, _alertmanager: alertmanager, machine, name, exporter_port })
+        let prometheus =
+            Prometheus::start(&exporters, Pace::Shipped, Some((&router, &alertmanager)))?;
+        Ok(Self {
+            discord,
+            router,
+            _prometheus: prometheus,
+            _alertmanager: alertmanager,
+            machine,
+            name,
+            exporter_port,
+        })
     }
 
     /// Runs a command as a person would in the folder with `dist`, and prints it with its output.
     pub(crate) fn types(&self, command: &str) -> Result<String> {
         println!("[{} s] {}# {command}", self.uptime()?, self.name);
-        let output =
-            self.machine.shell(&format!("cd /root && export DEBIAN_FRONTEND=noninteractive && {command} 2>&1"))?;
+        let output = self.machine.shell(&format!(
+            "cd /root && export DEBIAN_FRONTEND=noninteractive && {command} 2>&1"
+        ))?;
         println!("{output}");
         Ok(output)
     }
@@ -92,18 +111,32 @@ impl<M: Machine> Host<M> {
 
     /// Waits for a message on the phone, and prints it.
     pub(crate) fn phone(&self, what: &str, wanted: impl Fn(&Message) -> bool) -> Result<Message> {
-        let log = || self.machine.shell("journalctl --no-pager -n 100 -u 'gjallarhorn*'").unwrap_or_default();
-        let message = self.discord.wait_for_message(what, TIMEOUT, wanted).with_context(log)?;
+        let log = || {
+            self.machine
+                .shell("journalctl --no-pager -n 100 -u 'gjallarhorn*'")
+                .unwrap_or_default()
+        };
+        let message = self
+            .discord
+            .wait_for_message(what, TIMEOUT, wanted)
+            .with_context(log)?;
         println!("[{} s] 📱 {}", self.uptime()?, message.content());
         Ok(message)
     }
 
     pub(crate) fn wait_until_serving(&self) -> Result<()> {
         until("both services", TIMEOUT, || {
-            let pages = [Page::scrape(self.exporter_port), Page::scrape(self.router.port)];
+            let pages = [
+                Page::scrape(self.exporter_port),
+                Page::scrape(self.router.port),
+            ];
             pages.iter().all(Result::is_ok).then_some(())
         })
-        .with_context(|| self.machine.shell("systemctl status --no-pager 'gjallarhorn*'; true").unwrap_or_default())
+        .with_context(|| {
+            self.machine
+                .shell("systemctl status --no-pager 'gjallarhorn*'; true")
+                .unwrap_or_default()
+        })
     }
 
     /// Installs both packages with the commands of README.md.
@@ -112,10 +145,13 @@ impl<M: Machine> Host<M> {
         commands.retain(|command| command.starts_with("sudo apt install"));
         ensure!(commands.len() == 2, "README installs {commands:?}");
         // apt asks before it goes on if one of the named packages is installed already.
-        commands.iter().try_for_each(|command| self.types(&format!("echo y | {command}")).map(drop))
+        commands
+            .iter()
+            .try_for_each(|command| self.types(&format!("echo y | {command}")).map(drop))
     }
 
-    /// Runs the router's `setup` with the address of the Discord server. Alertmanager on this machine has its token already.
+    /// Runs the router's `setup` with the address of the Discord server. Alertmanager on this
+    /// machine has its token already.
     pub(crate) fn set_up_router(&self) -> Result<()> {
         let (url, token) = (self.discord.url(), self.router.token().to_owned());
         self.machine.shell(&format!(
@@ -124,31 +160,51 @@ impl<M: Machine> Host<M> {
         let said = self.types(
             "sudo gjallarhorn-router setup --yes --discord-webhook-url-file discord-url --web.listen-address 0.0.0.0:19193",
         )?;
-        ensure!(said.contains("receivers:") && said.contains("critical test sent"), "setup did not end well:\n{said}");
+        ensure!(
+            said.contains("receivers:") && said.contains("critical test sent"),
+            "setup did not end well:\n{said}"
+        );
         // The test runs at any hour, and nothing else fires.
-        self.machine.shell("echo 'timing: {settle: 0s, quiet_hours: off}' >>/etc/gjallarhorn/router.yaml")?;
-        self.types("sudo systemctl restart gjallarhorn-router").map(drop)
+        self.machine.shell(
+            "echo 'timing: {settle: 0s, quiet_hours: off}' >>/etc/gjallarhorn/router.yaml",
+        )?;
+        self.types("sudo systemctl restart gjallarhorn-router")
+            .map(drop)
     }
 }
 
-/// The packages for an architecture from `make package`, or from the folder that `GJALLARHORN_DIST` names.
+/// The packages for an architecture from `make package`, or from the folder that `GJALLARHORN_DIST`
+/// names.
 pub(crate) fn packages(architecture: &str) -> Result<Vec<PathBuf>> {
-    packages_in(&checkout().join(std::env::var_os("GJALLARHORN_DIST").unwrap_or_else(|| "dist".into())), architecture)
+    packages_in(
+        &checkout().join(std::env::var_os("GJALLARHORN_DIST").unwrap_or_else(|| "dist".into())),
+        architecture,
+    )
 }
 
 /// The packages for an architecture in a folder.
 pub(crate) fn packages_in(folder: &Path, architecture: &str) -> Result<Vec<PathBuf>> {
-    let list = Program::new("ls", "sh").args(["-c", &format!("ls gjallarhorn-*_{architecture}.deb")]);
-    let found = list.within(folder).run(TIMEOUT).context("there are no packages; run `make package` first")?;
+    let list =
+        Program::new("ls", "sh").args(["-c", &format!("ls gjallarhorn-*_{architecture}.deb")]);
+    let found = list
+        .within(folder)
+        .run(TIMEOUT)
+        .context("there are no packages; run `make package` first")?;
     Ok(found.lines().map(|name| folder.join(name)).collect())
 }
 
-/// Installs four hosts with the commands of README.md, turns reactions on, and takes the other suggested answers. The first host monitors the others and
-/// sends to this Discord webhook. Returns its screen.
+/// Installs four hosts with the commands of README.md, turns reactions on, and takes the other
+/// suggested answers. The first host monitors the others and sends to this Discord webhook. Returns
+/// its screen.
 pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<String> {
     let blocks = readme_blocks()?;
-    let [.., others, first] = &blocks[..] else { bail!("README has the commands {blocks:?}") };
-    ensure!(others.len() == 2 && first.len() == 2, "not two commands for each host: {blocks:?}");
+    let [.., others, first] = &blocks[..] else {
+        bail!("README has the commands {blocks:?}")
+    };
+    ensure!(
+        others.len() == 2 && first.len() == 2,
+        "not two commands for each host: {blocks:?}"
+    );
     for host in &hosts[1..] {
         types(host, &others[0], &[])?;
         // Whether this host should probe the internet.
@@ -165,7 +221,10 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         answers.insert(1, ("reactions on? [y/N]", "y"));
     }
     let screen = types(&hosts[0], &first[1], &answers)?;
-    ensure!(screen.matches("]: ").count() == answers.len(), "it asked more");
+    ensure!(
+        screen.matches("]: ").count() == answers.len(),
+        "it asked more"
+    );
     ensure!(
         screen.contains("4/5 delivered to phone") && screen.contains("The setup is complete"),
         "it did not end well"
@@ -176,10 +235,14 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
 /// Fills the disk at `/var/data`.
 pub(crate) const FILL: &str = "cat /dev/zero >/var/data/large || sync -f /var/data";
 
-/// Gives a container a small ext4 file system, which it mounts at each boot. Its own root is an overlay.
+/// Gives a container a small ext4 file system, which it mounts at each boot. Its own root is an
+/// overlay.
 pub(crate) fn add_disk(host: &Debian, point: &str) -> Result<()> {
     let (folder, name) = (temporary()?, format!("disk{}", point.replace('/', "-")));
-    Program::new("mke2fs", "mke2fs").args(["-q", "-t", "ext4", &name, "32M"]).within(folder.path()).run(TIMEOUT)?;
+    Program::new("mke2fs", "mke2fs")
+        .args(["-q", "-t", "ext4", &name, "32M"])
+        .within(folder.path())
+        .run(TIMEOUT)?;
     host.put(&folder.path().join(&name), "/root")?;
     host.shell(&format!(
         "echo 'mknod /dev/loop-control c 10 237; for n in $(seq 0 63); do mknod /dev/loop$n b 7 $n; done
@@ -194,10 +257,16 @@ pub(crate) fn add_disk(host: &Debian, point: &str) -> Result<()> {
 /// Types a command on a terminal and answers its questions. Returns the screen.
 pub(crate) fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> Result<String> {
     const END: &str = "exit code ";
-    let mut terminal = Terminal::start(&format!("{} bash -c '{command}; echo {END}$?'", host.enter()))?;
+    let mut terminal = Terminal::start(&format!(
+        "{} bash -c '{command}; echo {END}$?'",
+        host.enter()
+    ))?;
     for (question, answer) in answers.iter().chain([&(END, "")]) {
         let is_due = |screen: String| screen.contains(question) || screen.contains(END);
-        until(question, TIMEOUT, || is_due(terminal.screen()).then_some(())).with_context(|| terminal.screen())?;
+        until(question, TIMEOUT, || {
+            is_due(terminal.screen()).then_some(())
+        })
+        .with_context(|| terminal.screen())?;
         if *question != END {
             terminal.answer(question, answer)?;
         }
@@ -205,7 +274,11 @@ pub(crate) fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> R
     let (_, screen) = terminal.end()?;
     println!(
         "# {command}\n{}",
-        if command.contains("apt install") && screen.contains(&format!("{END}0")) { "…" } else { &screen }
+        if command.contains("apt install") && screen.contains(&format!("{END}0")) {
+            "…"
+        } else {
+            &screen
+        }
     );
     ensure!(screen.contains(&format!("{END}0")), "{command} failed");
     Ok(screen)
@@ -214,8 +287,14 @@ pub(crate) fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> R
 /// The blocks of commands in README's chapter `Install`, without the indentation.
 pub(crate) fn readme_blocks() -> Result<Vec<Vec<String>>> {
     let readme = tree::read(&checkout().join("README.md"))?;
-    let chapter =
-        readme.split("\n## ").find(|chapter| chapter.starts_with("Install")).context("README has no Install")?;
-    let blocks = chapter.split("\n\n").filter(|block| block.starts_with("    "));
-    Ok(blocks.map(|block| block.lines().map(|line| line.trim().to_owned()).collect()).collect())
+    let chapter = readme
+        .split("\n## ")
+        .find(|chapter| chapter.starts_with("Install"))
+        .context("README has no Install")?;
+    let blocks = chapter
+        .split("\n\n")
+        .filter(|block| block.starts_with("    "));
+    Ok(blocks
+        .map(|block| block.lines().map(|line| line.trim().to_owned()).collect())
+        .collect())
 }

@@ -1,5 +1,5 @@
-//! The Helm chart and the Kustomize overlays on a real node, with the images of `make package` and the commands of
-//! `docs/kubernetes.md`. Only `make prove` runs this.
+//! The Helm chart and the Kustomize overlays on a real node, with the images of `make package` and
+//! the commands of `docs/kubernetes.md`. Only `make prove` runs this.
 
 mod advice;
 mod argo_cd;
@@ -29,7 +29,8 @@ use serde_json::Value;
 /// For a state of pods on a busy machine.
 const PODS: Duration = Duration::from_secs(300);
 
-/// What Helm needs here beside the values on the page: the certificate of the test's Discord server, and the recorded host.
+/// What Helm needs here beside the values on the page: the certificate of the test's Discord
+/// server, and the recorded host.
 const FOR_TEST: &str = "--set router.config.discord.phone.extra_root_file=/etc/gjallarhorn/secrets/discord/ca.pem --post-renderer /var/lib/on-machine";
 /// The URL below which the Git repositories are.
 const GIT: &str = "http://10.90.0.1:18099/cgi-bin/git";
@@ -65,7 +66,10 @@ fn start_node() -> Result<Node> {
 
 /// Brings the pool of the host into a recorded state.
 fn set_pool(node: &Node, state: &str) -> Result<()> {
-    node.shell(&format!("cp -r common/zfs/fixtures/2.3.9/{state}/. /var/lib/machine")).map(drop)
+    node.shell(&format!(
+        "cp -r common/zfs/fixtures/2.3.9/{state}/. /var/lib/machine"
+    ))
+    .map(drop)
 }
 
 /// docs/kubernetes.md.
@@ -73,11 +77,20 @@ fn page() -> Result<String> {
     tree::read(&checkout().join("docs/kubernetes.md"))
 }
 
-/// The first commands of a section of the page, with the webhook of `phone`. Its Secret also gets the certificate of that server.
+/// The first commands of a section of the page, with the webhook of `phone`. Its Secret also gets
+/// the certificate of that server.
 fn documented(heading: &str, phone: &Peer) -> Result<String> {
-    let commands = section(&page()?, heading).with_context(|| format!("no commands in {heading}"))?.join("\n");
-    let webhook = format!("{} --from-literal=ca.pem='{}'", phone.tls_url(), phone.ca_pem());
-    Ok(commands.replace("https://discord.com/api/webhooks/…", &webhook).replace('…', "secret"))
+    let commands = section(&page()?, heading)
+        .with_context(|| format!("no commands in {heading}"))?
+        .join("\n");
+    let webhook = format!(
+        "{} --from-literal=ca.pem='{}'",
+        phone.tls_url(),
+        phone.ca_pem()
+    );
+    Ok(commands
+        .replace("https://discord.com/api/webhooks/…", &webhook)
+        .replace('…', "secret"))
 }
 
 fn start_phone(node: &Node) -> Result<Peer> {
@@ -85,28 +98,43 @@ fn start_phone(node: &Node) -> Result<Peer> {
 }
 
 fn write(node: &Node, path: &str, text: &str) -> Result<()> {
-    node.shell(&format!("cat >{path} <<'END'\n{text}\nEND")).map(drop)
+    node.shell(&format!("cat >{path} <<'END'\n{text}\nEND"))
+        .map(drop)
 }
 
 /// The documented values of kube-prometheus-stack.
 fn stack_values() -> Result<Value> {
-    Ok(yaml_serde::from_str(&tree::read(&checkout().join("deploy/cluster/parts/monitoring/microk8s-values.yaml"))?)?)
+    Ok(yaml_serde::from_str(&tree::read(&checkout().join(
+        "deploy/cluster/parts/monitoring/microk8s-values.yaml",
+    ))?)?)
 }
 
 /// Starts Alertmanager with the documented configuration.
 fn start_alertmanager(node: &Node) -> Result<()> {
     let package = Package::unpack("prometheus-alertmanager")?;
-    let (program, pages) = (package.file("bin/prometheus-alertmanager"), package.file("share/prometheus"));
+    let (program, pages) = (
+        package.file("bin/prometheus-alertmanager"),
+        package.file("share/prometheus"),
+    );
     node.add_image("localhost/alertmanager:1", &program, Some(&pages))?;
-    write(node, "/var/lib/alertmanager.yaml", &stack_values()?["alertmanager"]["config"].to_string())?;
+    write(
+        node,
+        "/var/lib/alertmanager.yaml",
+        &stack_values()?["alertmanager"]["config"].to_string(),
+    )?;
     node.shell("kubectl -n monitoring create configmap alertmanager --from-file=/var/lib/alertmanager.yaml")?;
-    node.apply(include_str!("kubernetes/alertmanager.yaml")).map(drop)
+    node.apply(include_str!("kubernetes/alertmanager.yaml"))
+        .map(drop)
 }
 
 /// Installs Sealed Secrets with its own chart, and encrypts the secrets of the page into `folder`.
 fn seal_secrets(node: &Node, phone: &Peer, folder: &str) -> Result<()> {
     let programs = given("GJALLARHORN_SEALED_SECRETS")?;
-    node.add_image("localhost/controller:1", &Path::new(&programs).join("controller"), None)?;
+    node.add_image(
+        "localhost/controller:1",
+        &Path::new(&programs).join("controller"),
+        None,
+    )?;
     node.shell(&format!(
         "helm install sealed-secrets-controller '{programs}/sealed-secrets' -n kube-system --wait \\
            --set image.registry=localhost,image.repository=controller --set-string image.tag=1
@@ -119,7 +147,11 @@ fn seal_secrets(node: &Node, phone: &Peer, folder: &str) -> Result<()> {
 
 /// Serves the Git repositories in `/var/lib/git` at [`GIT`].
 fn serve_git(node: &Node) -> Result<Running> {
-    let mut server = node.program("bash").args(["-c", GIT_SERVER]).env("PYTHONUNBUFFERED", "1").start()?;
+    let mut server = node
+        .program("bash")
+        .args(["-c", GIT_SERVER])
+        .env("PYTHONUNBUFFERED", "1")
+        .start()?;
     server.wait_for_line("Serving HTTP", PODS)?;
     Ok(server)
 }
@@ -128,7 +160,11 @@ fn serve_git(node: &Node) -> Result<Running> {
 fn prepare_monitoring(node: &Node) -> Result<()> {
     // The Prometheus of Debian 12 cannot find pods.
     let package = Path::new(&provide("debian.sh", &["prometheus", "sid"])?).join("usr");
-    node.add_image("localhost/prometheus:1", &package.join("bin/prometheus"), Some(&package.join("share/prometheus")))?;
+    node.add_image(
+        "localhost/prometheus:1",
+        &package.join("bin/prometheus"),
+        Some(&package.join("share/prometheus")),
+    )?;
     node.shell("kubectl create namespace monitoring").map(drop)
 }
 
@@ -137,7 +173,9 @@ fn prometheus(node: &Node, path: &str) -> Result<Value> {
     let service = "/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1";
     // Callers repeat this. Without a pause, kubectl would take a whole core from the node.
     let reply = node.shell(&format!("sleep 0.5; kubectl get --raw '{service}/{path}'"))?;
-    serde_json::from_str::<Value>(&reply).map(|mut reply| reply["data"].take()).context("read the reply of Prometheus")
+    serde_json::from_str::<Value>(&reply)
+        .map(|mut reply| reply["data"].take())
+        .context("read the reply of Prometheus")
 }
 
 /// Waits until Prometheus scrapes the exporter and the router, and shows both as the host `odin`.
@@ -147,7 +185,9 @@ fn wait_for_targets(node: &Node) -> Result<()> {
         seen = prometheus(node, "query?query=up").ok()?;
         let series = seen["result"].as_array()?;
         let is_up = |job: &str| {
-            let mut of_job = series.iter().filter(|one| one["metric"]["job"] == job && one["value"][1] == "1");
+            let mut of_job = series
+                .iter()
+                .filter(|one| one["metric"]["job"] == job && one["value"][1] == "1");
             of_job.any(|one| one["metric"]["instance"] == "odin")
         };
         (is_up("gjallarhorn-exporter") && is_up("gjallarhorn-router")).then_some(())
@@ -161,7 +201,9 @@ fn wait_for_alert(node: &Node, name: &str) -> Result<()> {
     let fired = until(name, PODS, || {
         seen = prometheus(node, "alerts").ok()?;
         let mut alerts = seen["alerts"].as_array()?.iter();
-        alerts.any(|alert| alert["labels"]["alertname"] == name && alert["state"] == "firing").then_some(())
+        alerts
+            .any(|alert| alert["labels"]["alertname"] == name && alert["state"] == "firing")
+            .then_some(())
     });
     fired.map_err(|error| error.context(seen.to_string()))
 }
@@ -180,5 +222,6 @@ fn wait_until_ready(node: &Node, namespace: &str) -> Result<()> {
 /// All pods, and what happened to them, for the error of a test.
 fn pods(node: &Node) -> String {
     let describe = "kubectl get pods -A; kubectl get events -A | tail -n 20; kubectl -n gjallarhorn logs gjallarhorn-router-0 | tail";
-    node.shell(describe).unwrap_or_else(|error| error.to_string())
+    node.shell(describe)
+        .unwrap_or_else(|error| error.to_string())
 }

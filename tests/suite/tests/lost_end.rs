@@ -23,7 +23,11 @@ pub(crate) fn send(to: &Alertmanager, name: &str) -> Result<()> {
 
 fn post(to: &Alertmanager, alert: &Value) -> Result<()> {
     let url = format!("http://127.0.0.1:{}/api/v2/alerts", to.port);
-    let reply = http::post(&url, &[("Content-Type", "application/json")], alert.to_string().as_bytes())?;
+    let reply = http::post(
+        &url,
+        &[("Content-Type", "application/json")],
+        alert.to_string().as_bytes(),
+    )?;
     ensure!(reply.status == 200, "{}: {}", reply.status, reply.text());
     Ok(())
 }
@@ -32,16 +36,26 @@ fn post(to: &Alertmanager, alert: &Value) -> Result<()> {
 #[ignore = "needs Alertmanager"]
 fn an_alert_that_ended_during_a_restart_of_alertmanager_is_closed() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
-    // After its restart Alertmanager has forgotten everything. It has another port here, so that both can be seen.
-    let restarted = Alertmanager::configured("{route: {receiver: none}, receivers: [{name: none}]}")?;
+    // After its restart Alertmanager has forgotten everything. It has another port here, so that
+    // both can be seen.
+    let restarted =
+        Alertmanager::configured("{route: {receiver: none}, receivers: [{name: none}]}")?;
     let further = format!("alertmanagers: ['http://127.0.0.1:{}']\n", restarted.port);
-    let mut router = Router::prepare(&Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&peer))?;
+    let mut router = Router::prepare(
+        &Wiring {
+            settle: "0s",
+            further,
+            ..Wiring::default()
+        }
+        .to_discord(&peer),
+    )?;
     router.start()?;
     let before = Alertmanager::start(&router)?;
     for name in ["PoolDegraded", "PoolFull"] {
         send(&before, name)?;
         let shows = |message: &Message| message.content().contains(name);
-        peer.wait_for_message(name, DEFAULT_TIMEOUT, shows).with_context(|| router.log())?;
+        peer.wait_for_message(name, DEFAULT_TIMEOUT, shows)
+            .with_context(|| router.log())?;
     }
     drop(before);
     // Prometheus still sends what fires.
@@ -53,9 +67,15 @@ fn an_alert_that_ended_during_a_restart_of_alertmanager_is_closed() -> Result<()
             .into_iter()
             .any(|message| message.content().starts_with('✅') && message.content().contains(name))
     };
-    until("the end of PoolDegraded", Duration::from_secs(240), || is_over("PoolDegraded").then_some(()))
-        .with_context(|| router.log())?;
-    ensure!(!is_over("PoolFull"), "an alert that still fires was closed:\n{}", router.log());
+    until("the end of PoolDegraded", Duration::from_secs(240), || {
+        is_over("PoolDegraded").then_some(())
+    })
+    .with_context(|| router.log())?;
+    ensure!(
+        !is_over("PoolFull"),
+        "an alert that still fires was closed:\n{}",
+        router.log()
+    );
     Ok(())
 }
 
@@ -64,13 +84,24 @@ fn an_alert_that_ended_during_a_restart_of_alertmanager_is_closed() -> Result<()
 fn a_disk_that_is_named_only_after_the_first_message_comes_with_an_edit() -> Result<()> {
     let (peer, port) = (Peer::start(Limits::documented())?, free_port()?);
     let further = format!("alertmanagers: ['http://127.0.0.1:{port}']\n");
-    let mut router = Router::prepare(&Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&peer))?;
+    let mut router = Router::prepare(
+        &Wiring {
+            settle: "0s",
+            further,
+            ..Wiring::default()
+        }
+        .to_discord(&peer),
+    )?;
     router.start()?;
     let alertmanager = Alertmanager::start_at(port, &router)?;
-    for summary in
-        ["odin: pool tank DEGRADED. See zpool status tank", "odin: pool tank lost a disk (bay 3). Replace it"]
-    {
-        let evidence = format!("fault {0} {0} ZfsPoolDegraded/warning/tank\ninterval 30", unix_now());
+    for summary in [
+        "odin: pool tank DEGRADED. See zpool status tank",
+        "odin: pool tank lost a disk (bay 3). Replace it",
+    ] {
+        let evidence = format!(
+            "fault {0} {0} ZfsPoolDegraded/warning/tank\ninterval 30",
+            unix_now()
+        );
         let alert = json!([{
             "labels": { "alertname": "ZfsPoolDegraded", "instance": "odin", "severity": "warning" },
             "annotations": { "summary": summary, "evidence": evidence },
@@ -78,8 +109,10 @@ fn a_disk_that_is_named_only_after_the_first_message_comes_with_an_edit() -> Res
             "endsAt": "2099-01-01T00:00:00Z",
         }]);
         post(&alertmanager, &alert)?;
-        peer.wait_for_message(summary, Duration::from_secs(150), |message| message.content().ends_with(summary))
-            .with_context(|| router.log())?;
+        peer.wait_for_message(summary, Duration::from_secs(150), |message| {
+            message.content().ends_with(summary)
+        })
+        .with_context(|| router.log())?;
     }
     assert_eq!(peer.messages().len(), 1);
     Ok(())

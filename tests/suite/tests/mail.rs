@@ -13,10 +13,22 @@ fn alert(pool: &str) -> Vec<u8> {
 }
 
 fn degraded(pool: &str) -> Alert {
-    let map = |pairs: &[(&str, &str)]| pairs.iter().map(|(a, b)| ((*a).to_owned(), (*b).to_owned())).collect();
+    let map = |pairs: &[(&str, &str)]| {
+        pairs
+            .iter()
+            .map(|(a, b)| ((*a).to_owned(), (*b).to_owned()))
+            .collect()
+    };
     Alert {
-        labels: map(&[("alertname", pool), ("instance", "odin"), ("severity", "critical")]),
-        annotations: map(&[("summary", &format!("odin: pool {pool} DEGRADED, can lose 0 more disks. Replace it"))]),
+        labels: map(&[
+            ("alertname", pool),
+            ("instance", "odin"),
+            ("severity", "critical"),
+        ]),
+        annotations: map(&[(
+            "summary",
+            &format!("odin: pool {pool} DEGRADED, can lose 0 more disks. Replace it"),
+        )]),
         starts_at: "2026-01-05T02:10:00Z".to_owned(),
         ends_at: None,
     }
@@ -24,7 +36,11 @@ fn degraded(pool: &str) -> Alert {
 
 /// A router whose first mail is answered with 550 to RCPT.
 fn start_with_refused_recipient(peer: &Peer, mail: &Scripted) -> Result<Router> {
-    let wiring = Wiring { settle: "0s", mail: Some((mail.port(), None)), ..Wiring::default() };
+    let wiring = Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        ..Wiring::default()
+    };
     let mut router = Router::prepare(&wiring.to_discord(peer))?;
     router.start()?;
     mail.fail_next(Fault::Recipient(550));
@@ -32,62 +48,99 @@ fn start_with_refused_recipient(peer: &Peer, mail: &Scripted) -> Result<Router> 
     Ok(router)
 }
 
-/// A 550 to RCPT concerns the recipient, not the message: the mail target is stopped and Discord is told why. A reload
-/// tries again, and the alert that waited arrives.
+/// A 550 to RCPT concerns the recipient, not the message: the mail target is stopped and Discord is
+/// told why. A reload tries again, and the alert that waited arrives.
 #[test]
 fn a_refused_recipient_is_reported_on_discord_and_tried_again_after_a_reload() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let mail = Scripted::start()?;
     let router = start_with_refused_recipient(&peer, &mail)?;
-    let report = peer
-        .wait_for_message("the report", DEFAULT_TIMEOUT, |message| message.content().contains("inbox takes no more"));
+    let report = peer.wait_for_message("the report", DEFAULT_TIMEOUT, |message| {
+        message.content().contains("inbox takes no more")
+    });
     let report = report.map_err(|error| error.context(router.log()))?;
-    assert!(report.content().starts_with("🔴") && report.content().contains("550"), "{}", report.content());
-    assert_eq!(router.page()?.need("gjallarhorn_router_target_up", &["target=\"inbox\""])?, 0.0);
+    assert!(
+        report.content().starts_with("🔴") && report.content().contains("550"),
+        "{}",
+        report.content()
+    );
+    assert_eq!(
+        router
+            .page()?
+            .need("gjallarhorn_router_target_up", &["target=\"inbox\""])?,
+        0.0
+    );
 
     assert_eq!(http::post(&router.url("/-/reload"), &[], b"")?.status, 200);
-    let waited =
-        until("the mail", DEFAULT_TIMEOUT, || mail.mailbox().into_iter().find(|mail| mail.raw.contains("tank")));
+    let waited = until("the mail", DEFAULT_TIMEOUT, || {
+        mail.mailbox()
+            .into_iter()
+            .find(|mail| mail.raw.contains("tank"))
+    });
     waited.map_err(|error| error.context(router.log()))?;
     peer.wait_for_message("the end of the report", DEFAULT_TIMEOUT, |message| {
         message.id == report.id && message.content().starts_with('✅')
     })?;
-    assert_eq!(router.page()?.need("gjallarhorn_router_target_up", &["target=\"inbox\""])?, 1.0);
+    assert_eq!(
+        router
+            .page()?
+            .need("gjallarhorn_router_target_up", &["target=\"inbox\""])?,
+        1.0
+    );
     Ok(())
 }
 
-/// The target was stopped when the router ended. The address may have been corrected since, so a start tries again.
+/// The target was stopped when the router ended. The address may have been corrected since, so a
+/// start tries again.
 #[test]
 fn a_refused_recipient_is_tried_again_after_a_restart() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let mail = Scripted::start()?;
     let mut router = start_with_refused_recipient(&peer, &mail)?;
-    peer.wait_for_message("the report", DEFAULT_TIMEOUT, |message| message.content().contains("inbox takes no more"))?;
+    peer.wait_for_message("the report", DEFAULT_TIMEOUT, |message| {
+        message.content().contains("inbox takes no more")
+    })?;
     router.terminate(DEFAULT_TIMEOUT)?;
     peer.client_restarted();
     router.start()?;
-    let waited =
-        until("the mail", DEFAULT_TIMEOUT, || mail.mailbox().into_iter().find(|mail| mail.raw.contains("tank")));
-    waited.map(drop).map_err(|error| error.context(router.log()))
+    let waited = until("the mail", DEFAULT_TIMEOUT, || {
+        mail.mailbox()
+            .into_iter()
+            .find(|mail| mail.raw.contains("tank"))
+    });
+    waited
+        .map(drop)
+        .map_err(|error| error.context(router.log()))
 }
 
-/// Discord cannot report that its webhook was deleted: the mail does, with the file that needs a new URL.
+/// Discord cannot report that its webhook was deleted: the mail does, with the file that needs a
+/// new URL.
 #[test]
 fn a_deleted_webhook_is_reported_by_mail_with_the_file_to_correct() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let mail = Scripted::start()?;
-    let wiring = Wiring { settle: "0s", mail: Some((mail.port(), None)), ..Wiring::default() };
+    let wiring = Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        ..Wiring::default()
+    };
     let mut router = Router::prepare(&wiring.to_discord(&peer))?;
     router.start()?;
     peer.delete_webhook();
     assert_eq!(router.post(&alert("tank"))?.status, 200);
     let report = until("the mail", DEFAULT_TIMEOUT, || {
-        mail.mailbox().into_iter().find(|mail| mail.everything().contains("phone takes no more messages"))
+        mail.mailbox()
+            .into_iter()
+            .find(|mail| mail.everything().contains("phone takes no more messages"))
     });
-    let text = report.map_err(|error| error.context(router.log()))?.everything();
+    let text = report
+        .map_err(|error| error.context(router.log()))?
+        .everything();
     let file = router.config().with_file_name("webhook");
-    let remedy =
-        format!("Discord no longer knows this webhook: create a new one and put its URL into {}", file.display());
+    let remedy = format!(
+        "Discord no longer knows this webhook: create a new one and put its URL into {}",
+        file.display()
+    );
     assert!(text.contains(&remedy), "{text}");
     Ok(())
 }
@@ -97,28 +150,45 @@ fn a_deleted_webhook_is_reported_by_mail_with_the_file_to_correct() -> Result<()
 fn a_mail_is_sent_while_discord_is_down_and_nothing_rings_twice() -> Result<()> {
     const ROUTES: &str = "  late_after: 10s\nroutes:\n  targets: [phone]\n  fallback: {after: 10s, targets: [inbox]}\n";
     let (peer, mail) = (Peer::start(Limits::documented())?, Scripted::start()?);
-    let wiring =
-        Wiring { settle: "0s", mail: Some((mail.port(), None)), further: ROUTES.to_owned(), ..Wiring::default() };
+    let wiring = Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        further: ROUTES.to_owned(),
+        ..Wiring::default()
+    };
     let mut router = Router::prepare(&wiring.to_discord(&peer))?;
     router.start()?;
     peer.fail_all(Some(DiscordFault::ServerError(503)));
     assert_eq!(router.post(&alert("tank"))?.status, 200);
     let wait = |what, words: &str| {
-        let found =
-            until(what, DEFAULT_TIMEOUT, || mail.mailbox().into_iter().find(|mail| mail.everything().contains(words)));
+        let found = until(what, DEFAULT_TIMEOUT, || {
+            mail.mailbox()
+                .into_iter()
+                .find(|mail| mail.everything().contains(words))
+        });
         found.map_err(|error| error.context(router.log()))
     };
     let text = wait("the mail", "pool tank DEGRADED")?.everything();
-    assert!(text.contains(" late (phone: ") && text.contains("503"), "{text}");
+    assert!(
+        text.contains(" late (phone: ") && text.contains("503"),
+        "{text}"
+    );
 
     peer.fail_all(None);
-    let message = peer.wait_for_message("the alert", DEFAULT_TIMEOUT, |message| message.content().contains("tank"))?;
+    let message = peer.wait_for_message("the alert", DEFAULT_TIMEOUT, |message| {
+        message.content().contains("tank")
+    })?;
     assert!(!message.rang(), "the mail has told it");
     assert_eq!(router.post(&alert("usb"))?.status, 200);
     peer.wait_for_message("the next alert", DEFAULT_TIMEOUT, |message| {
         message.rang() && message.content().contains("usb")
     })?;
-    assert_eq!(router.post(&body(&[degraded("tank").over("2026-01-05T02:20:00Z")]))?.status, 200);
+    assert_eq!(
+        router
+            .post(&body(&[degraded("tank").over("2026-01-05T02:20:00Z")]))?
+            .status,
+        200
+    );
     wait("the end", "cleared after")?;
     assert_eq!(mail.mailbox().len(), 2, "the alert and its end");
     Ok(())

@@ -1,7 +1,7 @@
 //! Everything that holds between the parts of this workspace, in one binary.
 //!
-//! A test that needs root or a program of another project is ignored, and says what it needs. `.config/nextest.toml` divides those
-//! between `make test-system` and `make prove`.
+//! A test that needs root or a program of another project is ignored, and says what it needs.
+//! `.config/nextest.toml` divides those between `make test-system` and `make prove`.
 
 mod actions;
 mod alert_page;

@@ -1,6 +1,10 @@
-//! `gjallarhorn-router setup HOST...` on Debian hosts with a real systemd, with the packages of `make package`.
+//! `gjallarhorn-router setup HOST...` on Debian hosts with a real systemd, with the packages of
+//! `make package`.
 
-#![expect(clippy::print_stdout, reason = "the commands and their output are the transcript of an installation")]
+#![expect(
+    clippy::print_stdout,
+    reason = "the commands and their output are the transcript of an installation"
+)]
 
 mod compose;
 mod dmz;
@@ -40,10 +44,16 @@ impl Home {
             for (number, other) in (2..).zip(NAMES).filter(|(_, other)| other != name) {
                 host.shell(&format!("echo {NETWORK}.{number} {other} >>/etc/hosts"))?;
             }
-            packages("amd64")?.iter().try_for_each(|package| host.put(package, "/root/dist"))?;
+            packages("amd64")?
+                .iter()
+                .try_for_each(|package| host.put(package, "/root/dist"))?;
             hosts.push(host);
         }
-        Ok(Home { discord: hosts[0].beside(|| Peer::start(Limits::documented()))?, hosts, switch })
+        Ok(Home {
+            discord: hosts[0].beside(|| Peer::start(Limits::documented()))?,
+            hosts,
+            switch,
+        })
     }
 
     /// The monitoring host.
@@ -51,21 +61,31 @@ impl Home {
         &self.hosts[0]
     }
 
-    /// Runs a command on the monitoring host, and prints it with its output. Returns the exit code too.
+    /// Runs a command on the monitoring host, and prints it with its output. Returns the exit code
+    /// too.
     fn tries(&self, command: &str) -> Result<(Option<i32>, String)> {
         let mut running = self.first().program(&format!("{command} 2>&1")).start()?;
         let (code, output) = (running.ended(TIMEOUT)?.code(), running.log());
         println!("# {command}\n{output}");
-        ensure!(!output.contains("planted") && !output.contains(&self.discord.token()), "a secret was printed");
+        ensure!(
+            !output.contains("planted") && !output.contains(&self.discord.token()),
+            "a secret was printed"
+        );
         Ok((code, output))
     }
 
     /// The same for one that must end with this code and print these words.
     fn says(&self, command: &str, code: i32, parts: &[&str]) -> Result<String> {
         let (found, output) = self.tries(command)?;
-        ensure!(found == Some(code), "{command} ended with {found:?}:\n{output}");
+        ensure!(
+            found == Some(code),
+            "{command} ended with {found:?}:\n{output}"
+        );
         parts.iter().try_for_each(|part| {
-            output.contains(part).then_some(()).with_context(|| format!("no `{part}` in\n{output}"))
+            output
+                .contains(part)
+                .then_some(())
+                .with_context(|| format!("no `{part}` in\n{output}"))
         })?;
         Ok(output)
     }
@@ -74,16 +94,27 @@ impl Home {
     fn until(&self, command: &str, is_wanted: impl Fn(&str) -> bool) -> Result<String> {
         let mut last = String::new();
         let found = until(command, Duration::from_secs(240), || {
-            last = self.first().shell(command).unwrap_or_else(|error| format!("{error:#}"));
-            is_wanted(&last).then_some(()).or_else(|| self.first().shell("sleep 1").ok().and(None))
+            last = self
+                .first()
+                .shell(command)
+                .unwrap_or_else(|error| format!("{error:#}"));
+            is_wanted(&last)
+                .then_some(())
+                .or_else(|| self.first().shell("sleep 1").ok().and(None))
         });
         found.with_context(|| last.clone()).map(|()| last)
     }
 
-    /// Installs the exporter with a recorded pool. `/srv/machine/pool` links to its state, which is `healthy` or `exhausted`.
+    /// Installs the exporter with a recorded pool. `/srv/machine/pool` links to its state, which is
+    /// `healthy` or `exhausted`.
     fn install_with_pool(&self, number: usize, state: &str) -> Result<()> {
-        let (host, recordings) = (&self.hosts[number], checkout().join("common/zfs/fixtures/2.3.9"));
-        ["healthy", "exhausted"].iter().try_for_each(|state| host.put(&recordings.join(state), "/srv/machine"))?;
+        let (host, recordings) = (
+            &self.hosts[number],
+            checkout().join("common/zfs/fixtures/2.3.9"),
+        );
+        ["healthy", "exhausted"]
+            .iter()
+            .try_for_each(|state| host.put(&recordings.join(state), "/srv/machine"))?;
         host.shell(&format!(
             "cd /srv/machine; mkdir sys; ln -s {state} pool; ln -s pool/proc pool/dev .; ln -s ../pool/sys/module sys/
             printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/gjallarhorn-exporter serve --root /srv/machine\\n' |
@@ -95,16 +126,27 @@ impl Home {
 
     /// Waits for a message that rang, and that has all of these words now.
     fn phone(&self, words: &[&str]) -> Result<()> {
-        let lines = || self.discord.messages().into_iter().filter(Message::rang).map(|one| one.content().to_string());
+        let lines = || {
+            self.discord
+                .messages()
+                .into_iter()
+                .filter(Message::rang)
+                .map(|one| one.content().to_string())
+        };
         let found = until("a message", Duration::from_secs(600), || {
             lines().find(|line| words.iter().all(|word| line.contains(word)))
         });
-        println!("📱 {}", found.with_context(|| format!("no {words:?} in {:#?}", lines().collect::<Vec<_>>()))?);
+        println!(
+            "📱 {}",
+            found.with_context(|| format!("no {words:?} in {:#?}", lines().collect::<Vec<_>>()))?
+        );
         Ok(())
     }
 
     fn tests_that_rang(&self) -> usize {
-        let is_test = |message: &Message| message.rang() && message.first_content().starts_with("🔴 pi-1: test alert");
+        let is_test = |message: &Message| {
+            message.rang() && message.first_content().starts_with("🔴 pi-1: test alert")
+        };
         self.discord.messages().into_iter().filter(is_test).count()
     }
 }

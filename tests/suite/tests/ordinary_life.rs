@@ -1,10 +1,14 @@
-//! A house that is installed as README.md says, and then lives: it reboots, loses power, is upgraded, and has faults that overlap. Two
-//! warnings stand all the time. Only what the Discord and mail servers got is judged.
+//! A house that is installed as README.md says, and then lives: it reboots, loses power, is
+//! upgraded, and has faults that overlap. Two warnings stand all the time. Only what the Discord
+//! and mail servers got is judged.
 //!
-//! To add something that happens in a house, give it a variant in [`events`] and carry it out in [`Life::play`]. A new fault is a
-//! [`Kind`], which [`House::set`] causes.
+//! To add something that happens in a house, give it a variant in [`events`] and carry it out in
+//! [`Life::play`]. A new fault is a [`Kind`], which [`House::set`] causes.
 
-#![expect(clippy::print_stdout, reason = "the events and the messages are the transcript of a run")]
+#![expect(
+    clippy::print_stdout,
+    reason = "the events and the messages are the transcript of a run"
+)]
 
 mod events;
 mod house;
@@ -32,7 +36,8 @@ fn a_short_seed() -> Result<()> {
     Life::begin("trixie", packages("amd64")?)?.live(&events::seeded(SHORT_SEED, 5))
 }
 
-/// A host is removed, the power fails, and then three faults overlap. One of them joins a standing warning.
+/// A host is removed, the power fails, and then three faults overlap. One of them joins a standing
+/// warning.
 const SHORT_SEED: u64 = 10;
 
 mod long {
@@ -55,11 +60,34 @@ mod long {
     fn a_full_disk_rings_once_over_a_reboot_and_an_upgrade() -> Result<()> {
         let mut life = Life::begin("trixie", packages("amd64")?)?;
         add_disk(life.house.host(Host::Monitor), "/var/data")?;
-        let reboot = || Event::Reboot(Start { host: Host::Monitor, address_after: 6 });
-        let full = Event::Fail(Fault { host: Host::Monitor, kind: Kind::DiskFull });
-        life.live(&[full, reboot(), Event::AllTold, reboot(), Event::Upgrade(Host::Monitor), Event::Pause(240)])?;
-        let rings = life.house.phone.lines().into_iter().filter(|line| line.rang && line.text.contains("system disk"));
-        ensure!(rings.count() == 2, "not one message on Discord and one mail");
+        let reboot = || {
+            Event::Reboot(Start {
+                host: Host::Monitor,
+                address_after: 6,
+            })
+        };
+        let full = Event::Fail(Fault {
+            host: Host::Monitor,
+            kind: Kind::DiskFull,
+        });
+        life.live(&[
+            full,
+            reboot(),
+            Event::AllTold,
+            reboot(),
+            Event::Upgrade(Host::Monitor),
+            Event::Pause(240),
+        ])?;
+        let rings = life
+            .house
+            .phone
+            .lines()
+            .into_iter()
+            .filter(|line| line.rang && line.text.contains("system disk"));
+        ensure!(
+            rings.count() == 2,
+            "not one message on Discord and one mail"
+        );
         Ok(())
     }
 
@@ -70,14 +98,23 @@ mod long {
         let mut life = Life::begin("trixie", packages_in(&house::pack(&release)?, "amd64")?)?;
         life.play(&Event::AllTold)?;
         life.house.give_packages(&packages("amd64")?)?;
-        Host::ALL.into_iter().try_for_each(|host| life.play(&Event::Upgrade(host)))?;
+        Host::ALL
+            .into_iter()
+            .try_for_each(|host| life.play(&Event::Upgrade(host)))?;
         // `check` reports a scrape that has met a restart, until the next scrape.
         life.play(&Event::Pause(30))?;
         let said = life.house.check()?;
-        ensure!(said.contains("stays dead after a reboot") && said.contains("silence and send alerts"), "{said}");
+        ensure!(
+            said.contains("stays dead after a reboot") && said.contains("silence and send alerts"),
+            "{said}"
+        );
         life.play(&Event::SetUpAgain)?;
         // Nothing shows who has installed node_exporter, so it only gets a warning.
-        ensure!(life.house.open_ports()? == ["19134", "19193", "9100"], "open: {:?}", life.house.open_ports()?);
+        ensure!(
+            life.house.open_ports()? == ["19134", "19193", "9100"],
+            "open: {:?}",
+            life.house.open_ports()?
+        );
         life.live(&events::seeded(4, 30))
     }
 }
@@ -87,23 +124,45 @@ mod first_minute {
     use super::*;
 
     fn a_lost_disk_after_a_reboot(suite: &str) -> Result<()> {
-        let reboot = Event::Reboot(Start { host: Host::Monitor, address_after: 30 });
-        let lost = Event::Fail(Fault { host: Host::Odin, kind: Kind::NoRedundancy });
+        let reboot = Event::Reboot(Start {
+            host: Host::Monitor,
+            address_after: 30,
+        });
+        let lost = Event::Fail(Fault {
+            host: Host::Odin,
+            kind: Kind::NoRedundancy,
+        });
         let mut life = Life::begin(suite, packages("amd64")?)?;
         life.live(&[Event::Pause(60), reboot, lost])?;
-        ensure!(life.house.open_ports()? == ["19134", "19193"], "open: {:?}", life.house.open_ports()?);
+        ensure!(
+            life.house.open_ports()? == ["19134", "19193"],
+            "open: {:?}",
+            life.house.open_ports()?
+        );
         let said = life.house.check()?;
         // The recorded machines have no file systems.
-        ensure!(!said.replace("warning: no data from odin, pi-2, pi-3 ", "").contains("warning"), "{said}");
+        ensure!(
+            !said
+                .replace("warning: no data from odin, pi-2, pi-3 ", "")
+                .contains("warning"),
+            "{said}"
+        );
         Ok(())
     }
 
     /// Each line about the break must name its cause, also while it is repaired.
     fn a_break(kind: Kind, cause: &str) -> Result<()> {
         let mut life = Life::begin("trixie", packages("amd64")?)?;
-        life.live(&[Event::Fail(Fault { host: Host::Monitor, kind })])?;
-        let wrong =
-            life.house.phone.lines().into_iter().find(|line| line.text.starts_with('🔴') && !line.text.contains(cause));
+        life.live(&[Event::Fail(Fault {
+            host: Host::Monitor,
+            kind,
+        })])?;
+        let wrong = life
+            .house
+            .phone
+            .lines()
+            .into_iter()
+            .find(|line| line.text.starts_with('🔴') && !line.text.contains(cause));
         ensure!(wrong.is_none(), "{wrong:?}");
         Ok(())
     }
@@ -148,16 +207,23 @@ struct Life {
 impl Life {
     fn begin(suite: &str, packages: Vec<PathBuf>) -> Result<Life> {
         let (house, standing) = (House::boot(suite, &packages)?, events::standing());
-        standing.iter().try_for_each(|fault| house.set(fault, true))?;
+        standing
+            .iter()
+            .try_for_each(|fault| house.set(fault, true))?;
         house.install()?;
         let mut history = History::new(unix_now());
-        standing.into_iter().for_each(|fault| history.begin(fault, unix_now()));
+        standing
+            .into_iter()
+            .for_each(|fault| history.begin(fault, unix_now()));
         Ok(Life { house, history })
     }
 
     /// Plays the events, waits for what is still due, and judges.
     fn live(&mut self, events: &[Event]) -> Result<()> {
-        let played = events.iter().try_for_each(|event| self.play(event)).and_then(|()| self.finish());
+        let played = events
+            .iter()
+            .try_for_each(|event| self.play(event))
+            .and_then(|()| self.finish());
         let verdict = self.history.judge(&self.house.phone.lines());
         // The mistakes come last, since a long log is read from its end.
         if played.is_err() || !verdict.mistakes.is_empty() {
@@ -165,18 +231,30 @@ impl Life {
         }
         println!("{}", verdict.transcript);
         played?;
-        ensure!(verdict.mistakes.is_empty(), "{}", verdict.mistakes.join("\n"));
+        ensure!(
+            verdict.mistakes.is_empty(),
+            "{}",
+            verdict.mistakes.join("\n")
+        );
         Ok(())
     }
 
     fn finish(&mut self) -> Result<()> {
         // Other faults wait behind these.
-        let mut obstacles: Vec<Fault> =
-            self.history.standing().filter(|fault| fault.kind.hides_others()).cloned().collect();
+        let mut obstacles: Vec<Fault> = self
+            .history
+            .standing()
+            .filter(|fault| fault.kind.hides_others())
+            .cloned()
+            .collect();
         obstacles.sort_by_key(|fault| !fault.kind.breaks_chain());
-        obstacles.into_iter().try_for_each(|fault| self.play(&Event::Repair(fault)))?;
+        obstacles
+            .into_iter()
+            .try_for_each(|fault| self.play(&Event::Repair(fault)))?;
         // A false ✅ or a needless ring may still come.
-        [Event::AllTold, Event::Pause(150)].iter().try_for_each(|event| self.play(event))
+        [Event::AllTold, Event::Pause(150)]
+            .iter()
+            .try_for_each(|event| self.play(event))
     }
 
     fn play(&mut self, event: &Event) -> Result<()> {
@@ -184,7 +262,9 @@ impl Life {
             Event::Pause(seconds) => return pause(*seconds),
             Event::AllTold => return self.wait_until_told(|_| true),
             Event::Repair(fault) => self.wait_until_told(|other| other == fault)?,
-            Event::Fail(fault) if fault.kind.breaks_chain() => self.wait_until_chain_is_green(fault)?,
+            Event::Fail(fault) if fault.kind.breaks_chain() => {
+                self.wait_until_chain_is_green(fault)?
+            }
             _ => {}
         }
         let from = unix_now();
@@ -201,16 +281,26 @@ impl Life {
             }
             Event::Repair(fault) => {
                 self.history.end(fault, from);
-                if fault.kind == Kind::Off { self.house.start(fault.host, 0)? } else { self.house.set(fault, false)? }
+                if fault.kind == Kind::Off {
+                    self.house.start(fault.host, 0)?
+                } else {
+                    self.house.set(fault, false)?
+                }
             }
             Event::Reboot(start) => {
                 self.house.host(start.host).shut_down()?;
                 self.house.start(start.host, start.address_after)?;
-                self.history.outages.push(Outage { host: start.host, period: Period::closed(from, unix_now()) });
+                self.history.outages.push(Outage {
+                    host: start.host,
+                    period: Period::closed(from, unix_now()),
+                });
             }
             Event::PowerCut { starts, dns_after } => {
                 self.house.lose_power(starts, *dns_after)?;
-                self.history.outages.push(Outage { host: Host::Monitor, period: Period::closed(from, unix_now()) });
+                self.history.outages.push(Outage {
+                    host: Host::Monitor,
+                    period: Period::closed(from, unix_now()),
+                });
             }
             Event::NewLetter => self.house.change_letter()?,
             Event::Upgrade(host) => self.house.upgrade(*host)?,
@@ -220,18 +310,23 @@ impl Life {
                 self.house.set_up(Host::Guest.name())?;
             }
             Event::RemoveGuest => {
-                self.house.set_up(&format!("--remove {}", Host::Guest.name()))?;
+                self.house
+                    .set_up(&format!("--remove {}", Host::Guest.name()))?;
                 self.house.host(Host::Guest).shut_down()?;
             }
         }
         Ok(())
     }
 
-    /// A break that begins before the last one is seen to be over only changes the open message, and does not ring.
+    /// A break that begins before the last one is seen to be over only changes the open message,
+    /// and does not ring.
     fn wait_until_chain_is_green(&self, next: &Fault) -> Result<()> {
         until("the end of the last break", PATIENCE, || {
             let lines = self.house.phone.lines();
-            let last = lines.iter().filter(|line| next.is_subject_of(&line.text)).max_by_key(|line| line.at);
+            let last = lines
+                .iter()
+                .filter(|line| next.is_subject_of(&line.text))
+                .max_by_key(|line| line.at);
             let is_red = last.is_some_and(|line| line.text.starts_with('🔴'));
             (!is_red).then_some(()).or_else(|| pause(2).ok().and(None))
         })
@@ -240,7 +335,9 @@ impl Life {
     /// Waits until each of these standing faults was told, or is overdue.
     fn wait_until_told(&self, is_meant: impl Fn(&Fault) -> bool) -> Result<()> {
         until("the messages about the faults", PATIENCE, || {
-            let is_settled = self.history.is_settled(&self.house.phone.lines(), unix_now(), &is_meant);
+            let is_settled =
+                self.history
+                    .is_settled(&self.house.phone.lines(), unix_now(), &is_meant);
             is_settled.then_some(()).or_else(|| pause(2).ok().and(None))
         })
     }

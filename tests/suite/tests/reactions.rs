@@ -20,12 +20,24 @@ const MINUTE: Duration = Duration::from_secs(60);
 
 fn router(phone: &Peer, further: &str) -> Result<Router> {
     let further = format!("reactions: true\nexternal_url: http://router.lan\n{further}\n");
-    Router::prepare(&Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(phone))
+    Router::prepare(
+        &Wiring {
+            settle: "0s",
+            further,
+            ..Wiring::default()
+        }
+        .to_discord(phone),
+    )
 }
 
 /// Waits for a message that has this text now.
 pub(crate) fn shown(phone: &Peer, text: &str) -> Result<Message> {
-    let has_text = |message: &Message| message.versions.last().is_some_and(|last| last.body.to_string().contains(text));
+    let has_text = |message: &Message| {
+        message
+            .versions
+            .last()
+            .is_some_and(|last| last.body.to_string().contains(text))
+    };
     let started = Instant::now();
     let message = phone.wait_for_message(text, MINUTE, has_text)?;
     println!("after {:.1?}: {text}", started.elapsed());
@@ -40,8 +52,13 @@ fn fire(port: u16, alert: &Value) -> Result<()> {
 
 /// The states of all silences of the Alertmanager at a URL, sorted.
 pub(crate) fn silences(url: &str) -> Result<Vec<String>> {
-    let all: Vec<Value> = serde_json::from_slice(&http::get(&format!("{url}/api/v2/silences"))?.body)?;
-    let mut states: Vec<_> = all.iter().filter_map(|one| one["status"]["state"].as_str()).map(str::to_owned).collect();
+    let all: Vec<Value> =
+        serde_json::from_slice(&http::get(&format!("{url}/api/v2/silences"))?.body)?;
+    let mut states: Vec<_> = all
+        .iter()
+        .filter_map(|one| one["status"]["state"].as_str())
+        .map(str::to_owned)
+        .collect();
     states.sort();
     Ok(states)
 }
@@ -53,9 +70,18 @@ fn a_reaction_and_its_removal_are_found_after_a_kill() -> Result<()> {
     router.start()?;
     router.post(webhook().to_string().as_bytes())?;
     let id = shown(&phone, "React with 👀")?.id;
-    let was_read = || phone.requests().iter().any(|request| request.method == "GET").then_some(());
+    let was_read = || {
+        phone
+            .requests()
+            .iter()
+            .any(|request| request.method == "GET")
+            .then_some(())
+    };
     until("a read", DEFAULT_TIMEOUT, was_read)?;
-    for (emojis, text) in [(&["👍", "👀"][..], "somebody is on it"), (&["👍"], "nobody is on it any more")] {
+    for (emojis, text) in [
+        (&["👍", "👀"][..], "somebody is on it"),
+        (&["👍"], "nobody is on it any more"),
+    ] {
         router.kill()?;
         phone.set_reactions(&id, emojis);
         router.start()?;
@@ -72,7 +98,12 @@ fn send_test_says_that_it_has_seen_a_reaction() -> Result<()> {
     let mut test = router.program("send-test")?.start()?;
     phone.set_reactions(&shown(&phone, "React to this message")?.id, &["🔕"]);
     test.ended(2 * MINUTE)?;
-    assert!(test.log().contains("phone: your 🔕 was seen, reactions work"), "{}", test.log());
+    assert!(
+        test.log()
+            .contains("phone: your 🔕 was seen, reactions work"),
+        "{}",
+        test.log()
+    );
     Ok(())
 }
 
@@ -102,7 +133,9 @@ fn slowly_a_silence_is_made_and_taken_back_and_a_critical_alert_that_joins_rings
     shown(&phone, "no longer silenced")?;
     assert_eq!(silences(&url)?, ["active", "expired"]);
     phone.delete_message(&main.id);
-    until("the end of the other silence", MINUTE, || (silences(&url).ok()? == ["expired"; 2]).then_some(()))?;
+    until("the end of the other silence", MINUTE, || {
+        (silences(&url).ok()? == ["expired"; 2]).then_some(())
+    })?;
     assert_eq!((phone.tally().throttled, phone.tally().refused), (0, 0));
     Ok(())
 }
@@ -110,16 +143,38 @@ fn slowly_a_silence_is_made_and_taken_back_and_a_critical_alert_that_joins_rings
 #[test]
 #[ignore = "needs Alertmanager"]
 fn a_silence_does_not_wait_for_the_machine_that_hangs() -> Result<()> {
-    let (phone, port, hanging) = (Peer::start(Limits::documented())?, free_port()?, TcpListener::bind("127.0.0.1:0")?);
-    let (url, other) = (format!("http://127.0.0.1:{port}"), format!("http://{}", hanging.local_addr()?));
-    let partner = format!("partner: {{url: 'http://127.0.0.1:{}', role: primary}}", free_port()?);
-    let mut router = router(&phone, &format!("alertmanagers: ['{other}', '{url}']\n{partner}"))?;
+    let (phone, port, hanging) = (
+        Peer::start(Limits::documented())?,
+        free_port()?,
+        TcpListener::bind("127.0.0.1:0")?,
+    );
+    let (url, other) = (
+        format!("http://127.0.0.1:{port}"),
+        format!("http://{}", hanging.local_addr()?),
+    );
+    let partner = format!(
+        "partner: {{url: 'http://127.0.0.1:{}', role: primary}}",
+        free_port()?
+    );
+    let mut router = router(
+        &phone,
+        &format!("alertmanagers: ['{other}', '{url}']\n{partner}"),
+    )?;
     router.start()?;
     let _alertmanager = Alertmanager::start_at(port, &router)?;
     fire(port, &alert("tank"))?;
-    let link = links(&shown(&phone, "pool tank")?).into_iter().find(|url| url.contains("/act/silence/"));
+    let link = links(&shown(&phone, "pool tank")?)
+        .into_iter()
+        .find(|url| url.contains("/act/silence/"));
     let started = Instant::now();
-    let page = http::post(&link.context("no link")?.replace("http://router.lan", &router.url("")), &[], b"")?.text();
+    let page = http::post(
+        &link
+            .context("no link")?
+            .replace("http://router.lan", &router.url("")),
+        &[],
+        b"",
+    )?
+    .text();
     println!("silenced in {:.1?}", started.elapsed());
     assert!(page.contains("Silenced for 4 hours"), "{page}");
     assert_eq!(silences(&url)?, ["active"]);

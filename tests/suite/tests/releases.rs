@@ -1,7 +1,10 @@
-//! What was written for a release keeps working, and what a release stored opens whole. `fixtures/releases/README.md` describes the
-//! recordings.
+//! What was written for a release keeps working, and what a release stored opens whole.
+//! `fixtures/releases/README.md` describes the recordings.
 
-#![expect(clippy::disallowed_methods, reason = "the recordings are files of this checkout")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the recordings are files of this checkout"
+)]
 
 mod behaviour;
 mod defaults;
@@ -34,21 +37,32 @@ const ROUTER: &str = "gjallarhorn-router";
 
 type Lines = BTreeSet<String>;
 
-/// The releases whose recordings have more than names, a journal and a state folder: all since 0.2.0.
+/// The releases whose recordings have more than names, a journal and a state folder: all since
+/// 0.2.0.
 fn fully_recorded() -> impl Iterator<Item = &'static str> {
     RELEASES.into_iter().skip(2)
 }
 
 fn recording(release: &str, name: &str) -> PathBuf {
-    checkout().join("tests/suite/fixtures/releases").join(release).join(name)
+    checkout()
+        .join("tests/suite/fixtures/releases")
+        .join(release)
+        .join(name)
 }
 
 /// Fails if a line in a file of a recording is not true now, unless `corrected.txt` names it.
 fn ensure_kept(release: &str, file: &str, now: &Lines) -> Result<()> {
-    let (then, corrected) = (tree::read(&recording(release, file))?, tree::read(&recording(release, "corrected.txt"))?);
+    let (then, corrected) = (
+        tree::read(&recording(release, file))?,
+        tree::read(&recording(release, "corrected.txt"))?,
+    );
     let is_kept = |line: &str| now.contains(line) || corrected.lines().any(|other| other == line);
     let lost: Vec<_> = then.lines().filter(|line| !is_kept(line)).collect();
-    ensure!(lost.is_empty(), "{file} of {release} has lines that are no longer true:\n{}", lost.join("\n"));
+    ensure!(
+        lost.is_empty(),
+        "{file} of {release} has lines that are no longer true:\n{}",
+        lost.join("\n")
+    );
     Ok(())
 }
 
@@ -82,5 +96,10 @@ fn text_of(lines: &Lines) -> String {
 
 /// Copies what is in a folder into another one.
 fn copy(from: &Path, to: &Path) -> Result<()> {
-    Program::new("cp", "cp").arg("-r").arg(from.join(".")).arg(to).run(DEFAULT_TIMEOUT).map(drop)
+    Program::new("cp", "cp")
+        .arg("-r")
+        .arg(from.join("."))
+        .arg(to)
+        .run(DEFAULT_TIMEOUT)
+        .map(drop)
 }

@@ -1,4 +1,5 @@
-//! One sick node is one message, with the inhibit rules that ship. `addon` has promtool make the alerts; here they are written down.
+//! One sick node is one message, with the inhibit rules that ship. `addon` has promtool make the
+//! alerts; here they are written down.
 
 mod addon;
 mod cluster;
@@ -11,12 +12,13 @@ use gjallarhorn_suite::phone::Phone;
 
 const VOTER: &str = "QuorumNoTolerance severity=critical cluster=microk8s nodes=Pi-3.home.arpa";
 const TARGETS: &str = "TargetDown job=kubelet namespace=kube-system";
-const DAEMONS: &str = "KubeDaemonSetRolloutStuck job=kube-state-metrics namespace=kube-system daemonset=calico-node";
+const DAEMONS: &str =
+    "KubeDaemonSetRolloutStuck job=kube-state-metrics namespace=kube-system daemonset=calico-node";
 const POD: &str = "KubePodNotReady namespace=home pod=wiki-0";
-const NOT_READY: &str =
-    "KubeNodeNotReady node=pi-3 job=kube-state-metrics instance=10.1.0.7:8080 pod=kube-state-metrics-x";
+const NOT_READY: &str = "KubeNodeNotReady node=pi-3 job=kube-state-metrics instance=10.1.0.7:8080 pod=kube-state-metrics-x";
 
-/// The names of the alerts that ring in three hours. Each alert is a name with labels, and the minutes in which it fires.
+/// The names of the alerts that ring in three hours. Each alert is a name with labels, and the
+/// minutes in which it fires.
 fn rings(maintenance: Option<&str>, alerts: &[(&str, Range<u64>)]) -> Result<Vec<String>> {
     let mut phone = Phone::new(9)?;
     if let Some(host) = maintenance {
@@ -26,22 +28,49 @@ fn rings(maintenance: Option<&str>, alerts: &[(&str, Range<u64>)]) -> Result<Vec
         let firing = alerts.iter().filter(|(_, time)| time.contains(&minute));
         phone.evaluated(minute * 60, &firing.map(|(text, _)| alert(text)).collect())?;
     }
-    let rang = phone.wait_until(180 * 60)?.iter().filter(|message| message.rings);
-    Ok(rang.map(|message| message.line.split('\'').nth(1).unwrap_or(&message.line).to_owned()).collect())
+    let rang = phone
+        .wait_until(180 * 60)?
+        .iter()
+        .filter(|message| message.rings);
+    Ok(rang
+        .map(|message| {
+            message
+                .line
+                .split('\'')
+                .nth(1)
+                .unwrap_or(&message.line)
+                .to_owned()
+        })
+        .collect())
 }
 
 fn alert(text: &str) -> (Labels, Labels) {
     let text = format!("severity=warning alertname={text}");
     let pairs = text.split(' ').filter_map(|pair| pair.split_once('='));
-    let mut labels: Labels = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-    let summary = ("summary".to_owned(), format!("home: '{}' fires", labels["alertname"]));
-    let annotations = labels.remove_entry("nodes").into_iter().chain([summary]).collect();
+    let mut labels: Labels = pairs
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .collect();
+    let summary = (
+        "summary".to_owned(),
+        format!("home: '{}' fires", labels["alertname"]),
+    );
+    let annotations = labels
+        .remove_entry("nodes")
+        .into_iter()
+        .chain([summary])
+        .collect();
     (labels, annotations)
 }
 
 #[test]
 fn consequences_may_begin_earlier_and_end_later() -> Result<()> {
-    let alerts = [(TARGETS, 10..62), (VOTER, 12..60), (NOT_READY, 16..62), (DAEMONS, 16..66), (POD, 21..66)];
+    let alerts = [
+        (TARGETS, 10..62),
+        (VOTER, 12..60),
+        (NOT_READY, 16..62),
+        (DAEMONS, 16..66),
+        (POD, 21..66),
+    ];
     assert_eq!(rings(None, &alerts)?, ["QuorumNoTolerance"]);
     assert_eq!(rings(Some("pi-3"), &alerts)?, [""; 0]);
     assert_eq!(rings(Some("pi-2"), &alerts)?, ["QuorumNoTolerance"]);
@@ -51,7 +80,10 @@ fn consequences_may_begin_earlier_and_end_later() -> Result<()> {
 #[test]
 fn other_faults_ring_beside_a_sick_node() -> Result<()> {
     for (other, time) in [
-        ("NodeNotReady cluster=microk8s node=pi-2 instance=pi-2", 13..90),
+        (
+            "NodeNotReady cluster=microk8s node=pi-2 instance=pi-2",
+            13..90,
+        ),
         (&NOT_READY.replace("pi-3", "pi-30"), 16..90),
         ("KubePodCrashLooping namespace=home pod=wiki-0", 16..90),
         (POD, 60..90),
@@ -60,7 +92,10 @@ fn other_faults_ring_beside_a_sick_node() -> Result<()> {
         (DAEMONS, 16..180),
     ] {
         let name = other.split(' ').next().unwrap_or_default();
-        assert_eq!(rings(None, &[(VOTER, 10..100), (other, time)])?, ["QuorumNoTolerance", name]);
+        assert_eq!(
+            rings(None, &[(VOTER, 10..100), (other, time)])?,
+            ["QuorumNoTolerance", name]
+        );
     }
     Ok(())
 }
@@ -73,18 +108,30 @@ fn of_two_reporters_the_first_keeps_its_message() -> Result<()> {
         (ours, "KubeNodeDown instance=pi-3"),
         (VOTER, "ExporterDown severity=critical instance=pi-3:19137"),
     ];
-    for (first, second) in pairs.into_iter().flat_map(|(one, other)| [(one, other), (other, one)]) {
+    for (first, second) in pairs
+        .into_iter()
+        .flat_map(|(one, other)| [(one, other), (other, one)])
+    {
         let name = first.split(' ').next().unwrap_or_default();
         assert_eq!(rings(None, &[(first, 10..90), (second, 15..90)])?, [name]);
     }
     // It waits for the better advice.
-    assert_eq!(rings(None, &[("KubeNodeDown instance=pi-3", 10..90), (ours, 12..90)])?, ["NodeNotReady"]);
+    assert_eq!(
+        rings(
+            None,
+            &[("KubeNodeDown instance=pi-3", 10..90), (ours, 12..90)]
+        )?,
+        ["NodeNotReady"]
+    );
     Ok(())
 }
 
 #[test]
 fn a_maintenance_holds_what_names_no_node_for_half_an_hour() -> Result<()> {
     assert_eq!(rings(Some("pi-3"), &[(DAEMONS, 15..40)])?, [""; 0]);
-    assert_eq!(rings(Some("pi-3"), &[(DAEMONS, 15..50)])?, ["KubeDaemonSetRolloutStuck"]);
+    assert_eq!(
+        rings(Some("pi-3"), &[(DAEMONS, 15..50)])?,
+        ["KubeDaemonSetRolloutStuck"]
+    );
     Ok(())
 }

@@ -20,32 +20,69 @@ fn a_message_says_until_when_its_alert_is_silenced() -> Result<()> {
     let discord = Peer::start(Limits::documented())?;
     let port = free_port()?;
     let further = format!("alertmanagers: ['http://127.0.0.1:{port}']\n");
-    let mut router = Router::prepare(&Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&discord))?;
+    let mut router = Router::prepare(
+        &Wiring {
+            settle: "0s",
+            further,
+            ..Wiring::default()
+        }
+        .to_discord(&discord),
+    )?;
     router.start()?;
     let alertmanager = Alertmanager::start_at(port, &router)?;
     send(&alertmanager, "PoolDegraded")?;
     let shows = |mark: &str| {
         let messages = discord.messages();
-        messages.iter().any(|message| message.content().starts_with(mark) && message.content().contains("PoolDegraded"))
+        messages.iter().any(|message| {
+            message.content().starts_with(mark) && message.content().contains("PoolDegraded")
+        })
     };
-    until("the alert", DEFAULT_TIMEOUT, || shows("🔴").then_some(())).with_context(|| router.log())?;
+    until("the alert", DEFAULT_TIMEOUT, || shows("🔴").then_some(()))
+        .with_context(|| router.log())?;
 
     let url = format!("--alertmanager.url=http://127.0.0.1:{port}");
-    let silence = ["silence", "add", &url, "--duration=100s", "--comment=test", "alertname=PoolDegraded"];
+    let silence = [
+        "silence",
+        "add",
+        &url,
+        "--duration=100s",
+        "--comment=test",
+        "alertname=PoolDegraded",
+    ];
     peer("amtool").args(silence).run(DEFAULT_TIMEOUT)?;
-    until("the mark of the silence", NEXT_COMPARISON, || shows("⏸️").then_some(())).with_context(|| router.log())?;
+    until("the mark of the silence", NEXT_COMPARISON, || {
+        shows("⏸️").then_some(())
+    })
+    .with_context(|| router.log())?;
     let message = format!("{:?}", discord.messages());
-    ensure!(message.contains("Silenced in Alertmanager until "), "{message}");
+    ensure!(
+        message.contains("Silenced in Alertmanager until "),
+        "{message}"
+    );
     let wall = http::get(&router.url("/wall"))?.text();
     ensure!(wall.contains(", silenced until "), "{wall}");
 
     // It ends by itself, and the alert still fires.
-    until("the end of the silence", NEXT_COMPARISON * 2, || shows("🔴").then_some(())).with_context(|| router.log())?;
-    let explained = || router.program("explain")?.arg("PoolDegraded").run(DEFAULT_TIMEOUT);
+    until("the end of the silence", NEXT_COMPARISON * 2, || {
+        shows("🔴").then_some(())
+    })
+    .with_context(|| router.log())?;
+    let explained = || {
+        router
+            .program("explain")?
+            .arg("PoolDegraded")
+            .run(DEFAULT_TIMEOUT)
+    };
     until("the silence in the ledger", DEFAULT_TIMEOUT, || {
-        explained().is_ok_and(|text| text.contains("no longer silenced in Alertmanager")).then_some(())
+        explained()
+            .is_ok_and(|text| text.contains("no longer silenced in Alertmanager"))
+            .then_some(())
     })
     .with_context(|| explained().unwrap_or_default())?;
-    ensure!(discord.messages().len() == 1, "a silence made a sound: {:#?}", discord.messages());
+    ensure!(
+        discord.messages().len() == 1,
+        "a silence made a sound: {:#?}",
+        discord.messages()
+    );
     Ok(())
 }

@@ -19,8 +19,17 @@ pub(crate) struct Storm {
 impl Storm {
     /// The alerts of a group, each with a word that no other has.
     pub(crate) fn group(self, group: u64) -> Vec<Alert> {
-        let map = |pairs: &[(&str, String)]| pairs.iter().map(|(a, b)| ((*a).to_owned(), b.clone())).collect();
-        let severity = if group.is_multiple_of(2) { "critical" } else { "warning" };
+        let map = |pairs: &[(&str, String)]| {
+            pairs
+                .iter()
+                .map(|(a, b)| ((*a).to_owned(), b.clone()))
+                .collect()
+        };
+        let severity = if group.is_multiple_of(2) {
+            "critical"
+        } else {
+            "warning"
+        };
         let alert = |number| {
             let (host, word) = (format!("host-{group:02}"), format!("d{group}x{number}q"));
             Alert {
@@ -45,10 +54,16 @@ impl Storm {
     pub(crate) fn webhooks(self) -> Vec<Vec<Alert>> {
         let ends = (0..self.groups).step_by(3).map(|number| {
             let mut alerts = self.group(number);
-            alerts.iter_mut().take(2).for_each(|one| *one = one.over("2026-01-05T02:20:00Z"));
+            alerts
+                .iter_mut()
+                .take(2)
+                .for_each(|one| *one = one.over("2026-01-05T02:20:00Z"));
             alerts
         });
-        (0..self.groups).map(|number| self.group(number)).chain(ends).collect()
+        (0..self.groups)
+            .map(|number| self.group(number))
+            .chain(ends)
+            .collect()
     }
 }
 
@@ -58,7 +73,9 @@ pub(crate) fn named(text: &str) -> BTreeSet<(u64, u64)> {
         let (group, number) = word.strip_prefix('d')?.strip_suffix('q')?.split_once('x')?;
         Some((group.parse().ok()?, number.parse().ok()?))
     };
-    text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter_map(alert).collect()
+    text.split(|letter: char| !letter.is_ascii_alphanumeric())
+        .filter_map(alert)
+        .collect()
 }
 
 /// The fake server of a target.
@@ -69,7 +86,8 @@ pub(crate) enum Target {
 }
 
 impl Target {
-    /// One of each kind, with the limits of its documentation. Telegram's is a group, whose limit is the lower one.
+    /// One of each kind, with the limits of its documentation. Telegram's is a group, whose limit
+    /// is the lower one.
     pub(crate) fn start(name: &str) -> Result<Target> {
         Ok(match name {
             "discord" => Target::Discord(Peer::start(Limits::documented())?),
@@ -84,11 +102,24 @@ impl Target {
 
     /// A running router that sends to it. `folder` is for its secret.
     pub(crate) fn router(&self, folder: &std::path::Path) -> Result<Router> {
-        let wiring = Wiring { settle: "0s", ..Wiring::default() };
+        let wiring = Wiring {
+            settle: "0s",
+            ..Wiring::default()
+        };
         let mut router = Router::prepare(&match self {
-            Target::Discord(peer) => Wiring { further: "reactions: true\n".to_owned(), ..wiring }.to_discord(peer),
-            Target::Mail(server) => Wiring { mail: Some((server.port(), None)), ..wiring },
-            Target::Chat(chat) => Wiring { further: chat.configuration(folder)?, ..wiring },
+            Target::Discord(peer) => Wiring {
+                further: "reactions: true\n".to_owned(),
+                ..wiring
+            }
+            .to_discord(peer),
+            Target::Mail(server) => Wiring {
+                mail: Some((server.port(), None)),
+                ..wiring
+            },
+            Target::Chat(chat) => Wiring {
+                further: chat.configuration(folder)?,
+                ..wiring
+            },
         })?;
         router.start()?;
         Ok(router)
@@ -106,13 +137,23 @@ impl Target {
     /// Everything that each message has said, also in its files.
     pub(crate) fn texts(&self) -> Vec<String> {
         match self {
-            Target::Discord(peer) => peer.messages().iter().map(discord::Message::everything).collect(),
+            Target::Discord(peer) => peer
+                .messages()
+                .iter()
+                .map(discord::Message::everything)
+                .collect(),
             Target::Mail(server) => server
                 .mailbox()
                 .iter()
-                .flat_map(|mail| Some(mail.part("text/plain")? + &mail.file("alerts.txt").unwrap_or_default()))
+                .flat_map(|mail| {
+                    Some(mail.part("text/plain")? + &mail.file("alerts.txt").unwrap_or_default())
+                })
                 .collect(),
-            Target::Chat(chat) => chat.messages().iter().map(chat::Message::everything).collect(),
+            Target::Chat(chat) => chat
+                .messages()
+                .iter()
+                .map(chat::Message::everything)
+                .collect(),
         }
     }
 

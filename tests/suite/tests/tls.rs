@@ -1,4 +1,5 @@
-//! TLS and users, as docs/tls.md describes them: one file for our exporter and for node_exporter, scraped by a real Prometheus.
+//! TLS and users, as docs/tls.md describes them: one file for our exporter and for node_exporter,
+//! scraped by a real Prometheus.
 
 use std::path::Path;
 
@@ -18,32 +19,61 @@ const HASH: &str = "$2y$10$abcdefghijklmnopqrstuuuxvkI.bv8zQF4L5hMGC3sj1GrLs.XsC
 fn one_file_protects_our_exporter_and_that_of_prometheus() -> Result<()> {
     let folder = temporary()?;
     let page = read(&checkout().join("docs/tls.md"))?;
-    for command in section(&page, "## Certificates").context("docs/tls.md has no commands for certificates")? {
-        Program::new("openssl", "sh").args(["-c", command]).within(folder.path()).run(DEFAULT_TIMEOUT)?;
+    for command in
+        section(&page, "## Certificates").context("docs/tls.md has no commands for certificates")?
+    {
+        Program::new("openssl", "sh")
+            .args(["-c", command])
+            .within(folder.path())
+            .run(DEFAULT_TIMEOUT)?;
     }
-    let mut blocks = page.split("```yaml\n").skip(1).filter_map(|block| block.split("```").next());
+    let mut blocks = page
+        .split("```yaml\n")
+        .skip(1)
+        .filter_map(|block| block.split("```").next());
     let web_config = folder.path().join("web.yaml");
-    std::fs::write(&web_config, blocks.next().context("no web.yaml")?.replace("$2y$10$…", HASH))?;
+    std::fs::write(
+        &web_config,
+        blocks
+            .next()
+            .context("no web.yaml")?
+            .replace("$2y$10$…", HASH),
+    )?;
     let (ours, theirs) = (free_port()?, free_port()?);
     let flags = |port: u16| {
-        [format!("--web.listen-address=127.0.0.1:{port}"), format!("--web.config.file={}", web_config.display())]
+        [
+            format!("--web.listen-address=127.0.0.1:{port}"),
+            format!("--web.config.file={}", web_config.display()),
+        ]
     };
     let state = folder.path().join("state");
-    let exporter = Program::new("exporter", program("gjallarhorn-exporter")?).args(flags(ours)).arg("--role=node");
+    let exporter = Program::new("exporter", program("gjallarhorn-exporter")?)
+        .args(flags(ours))
+        .arg("--role=node");
     let _exporter = listening(exporter.arg("--state-dir").arg(&state))?;
     let _node_exporter = listening(peer("node_exporter").args(flags(theirs)))?;
 
     let targets = format!("127.0.0.1:{ours}', '127.0.0.1:{theirs}");
     // Two series with the same labels would be one.
-    let scrape =
-        blocks.next().context("no scrape job")?.replace("odin:19134", &targets).replace("labels: {instance: odin}", "");
+    let scrape = blocks
+        .next()
+        .context("no scrape job")?
+        .replace("odin:19134", &targets)
+        .replace("labels: {instance: odin}", "");
     let prometheus = |password: &str| {
         std::fs::write(folder.path().join(password), password)?;
-        Prometheus::configured(&with_paths(&scrape.replace("exporter-password", password), folder.path()))
+        Prometheus::configured(&with_paths(
+            &scrape.replace("exporter-password", password),
+            folder.path(),
+        ))
     };
     let (right, wrong) = (prometheus("word")?, prometheus("guess")?);
-    until("both scrapes", DEFAULT_TIMEOUT, || (right.value("sum(up)").ok()?? >= 2.0).then_some(()))?;
-    until("the refused scrapes", DEFAULT_TIMEOUT, || (wrong.value("count(up == 0)").ok()?? >= 2.0).then_some(()))?;
+    until("both scrapes", DEFAULT_TIMEOUT, || {
+        (right.value("sum(up)").ok()?? >= 2.0).then_some(())
+    })?;
+    until("the refused scrapes", DEFAULT_TIMEOUT, || {
+        (wrong.value("count(up == 0)").ok()?? >= 2.0).then_some(())
+    })?;
     Ok(())
 }
 
@@ -57,8 +87,12 @@ fn listening(program: Program) -> Result<Running> {
 /// The job of the page, with its files in `folder` and the name of the certificate.
 fn with_paths(scrape: &str, folder: &Path) -> String {
     let folder = folder.display();
-    let scrape = scrape.replace("ca_file: ca.pem", &format!("ca_file: {folder}/ca.pem, server_name: odin"));
-    // A scrape may take no longer than the interval, and a debug build on a busy machine needs seconds for the hash of a password.
+    let scrape = scrape.replace(
+        "ca_file: ca.pem",
+        &format!("ca_file: {folder}/ca.pem, server_name: odin"),
+    );
+    // A scrape may take no longer than the interval, and a debug build on a busy machine needs
+    // seconds for the hash of a password.
     format!(
         "global: {{scrape_interval: 10s}}\n{}",
         scrape.replace("password_file: ", &format!("password_file: {folder}/"))

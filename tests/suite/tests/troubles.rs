@@ -1,4 +1,5 @@
-//! The troubles of `docs/troubles.md`, each from its cause to the phone. Only `make prove` runs them.
+//! The troubles of `docs/troubles.md`, each from its cause to the phone. Only `make prove` runs
+//! them.
 
 mod cluster;
 pub(crate) mod hosts;
@@ -43,7 +44,9 @@ fn first_line(message: &Message) -> &str {
 fn wait_until_firing(phone: &Peer, cases: &[Case]) -> Result<()> {
     cases.iter().try_for_each(|case| {
         let what = format!("{} ({})", case.line, case.cause);
-        phone.wait_for_message(&what, TIMEOUT, |one| case.matches(one)).map(drop)
+        phone
+            .wait_for_message(&what, TIMEOUT, |one| case.matches(one))
+            .map(drop)
     })
 }
 
@@ -56,20 +59,32 @@ fn wait_until_resolved(phone: &Peer, cases: &[Case]) -> Result<Vec<Message>> {
     cases.iter().map(wait).collect()
 }
 
-/// Checks that each case rang once and is resolved, that nothing else rang, and that each line fits a lock screen.
+/// Checks that each case rang once and is resolved, that nothing else rang, and that each line fits
+/// a lock screen.
 fn check_rings(phone: &Peer, cases: &[Case]) -> Result<()> {
     let resolved = wait_until_resolved(phone, cases)?;
     let messages = phone.messages();
-    let rings: Vec<&str> = messages.iter().filter(|message| message.rang()).map(first_line).collect();
-    ensure!(rings.len() == cases.len(), "{} rings were expected: {rings:#?}", cases.len());
+    let rings: Vec<&str> = messages
+        .iter()
+        .filter(|message| message.rang())
+        .map(first_line)
+        .collect();
+    ensure!(
+        rings.len() == cases.len(),
+        "{} rings were expected: {rings:#?}",
+        cases.len()
+    );
     for (case, message) in cases.iter().zip(&resolved) {
         assert_eq!(line::check_line(case.trouble, first_line(message)), [""; 0]);
     }
     Ok(())
 }
 
-/// The scrape job for the node_exporter of the host `odin`. In a virtual machine a scrape takes seconds.
+/// The scrape job for the node_exporter of the host `odin`. In a virtual machine a scrape takes
+/// seconds.
 fn node_job(port: u16) -> String {
     let target = format!("{{targets: ['127.0.0.1:{port}'], labels: {{instance: odin}}}}");
-    format!("  - {{job_name: node-exporter, scrape_interval: 20s, scrape_timeout: 20s, static_configs: [{target}]}}\n")
+    format!(
+        "  - {{job_name: node-exporter, scrape_interval: 20s, scrape_timeout: 20s, static_configs: [{target}]}}\n"
+    )
 }

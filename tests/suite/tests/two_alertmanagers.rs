@@ -1,4 +1,5 @@
-//! Two real Alertmanagers that do not see each other deliver every notification twice, and one of them late.
+//! Two real Alertmanagers that do not see each other deliver every notification twice, and one of
+//! them late.
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Alertmanager, Router, Wiring};
@@ -15,7 +16,11 @@ fn send(to: &Alertmanager, host: &str, ends_at: &str) -> Result<()> {
         "startsAt": "2026-12-01T02:00:00Z", "endsAt": ends_at,
     }]);
     let url = format!("http://127.0.0.1:{}/api/v2/alerts", to.port);
-    let reply = http::post(&url, &[("Content-Type", "application/json")], alert.to_string().as_bytes())?;
+    let reply = http::post(
+        &url,
+        &[("Content-Type", "application/json")],
+        alert.to_string().as_bytes(),
+    )?;
     ensure!(reply.status == 200, "{}: {}", reply.status, reply.text());
     Ok(())
 }
@@ -27,12 +32,21 @@ const OVER: &str = "2026-12-01T03:00:00Z";
 #[ignore = "needs Alertmanager"]
 fn each_alert_rings_once_though_a_copy_comes_after_its_end() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
-    let mut router = Router::prepare(&Wiring { settle: "0s", ..Wiring::default() }.to_discord(&peer))?;
+    let mut router = Router::prepare(
+        &Wiring {
+            settle: "0s",
+            ..Wiring::default()
+        }
+        .to_discord(&peer),
+    )?;
     router.start()?;
     let (first, second) = (Alertmanager::start(&router)?, Alertmanager::start(&router)?);
     let wait = |what: &str, host: &str, mark: char| {
-        let shows = |message: &Message| message.content().starts_with(mark) && message.content().contains(host);
-        peer.wait_for_message(what, DEFAULT_TIMEOUT, shows).with_context(|| router.log())
+        let shows = |message: &Message| {
+            message.content().starts_with(mark) && message.content().contains(host)
+        };
+        peer.wait_for_message(what, DEFAULT_TIMEOUT, shows)
+            .with_context(|| router.log())
     };
     for alertmanager in [&first, &second] {
         send(alertmanager, "odin", FIRES)?;
@@ -52,7 +66,9 @@ fn each_alert_rings_once_though_a_copy_comes_after_its_end() -> Result<()> {
     send(&second, "thor", FIRES)?;
     let edited = |mark: char| {
         until("the edit", DEFAULT_TIMEOUT, || {
-            peer.messages().into_iter().find(|now| now.id == told.id && now.content().starts_with(mark))
+            peer.messages()
+                .into_iter()
+                .find(|now| now.id == told.id && now.content().starts_with(mark))
         })
     };
     edited('🔴').with_context(|| format!("the late copy is shown\n{}", router.log()))?;

@@ -15,40 +15,72 @@ use crate::actions::webhook;
 const HOUR: u64 = 3600;
 const DAY: u64 = 24 * HOUR;
 
-/// The text of the mail that a new router sends after these webhooks. It must be sent once, and Discord's message must be silent.
+/// The text of the mail that a new router sends after these webhooks. It must be sent once, and
+/// Discord's message must be silent.
 #[expect(clippy::print_stdout, reason = "a person can look at the report")]
 fn report(prometheus: u16, webhooks: &[Value]) -> Result<String> {
     let (phone, mail) = (Peer::start(Limits::documented())?, Scripted::start()?);
     let further = format!("prometheus: http://127.0.0.1:{prometheus}\nweekly_report: [phone]\n");
-    let wiring = Wiring { settle: "0s", mail: Some((mail.port(), None)), further, ..Wiring::default() };
+    let wiring = Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        further,
+        ..Wiring::default()
+    };
     let mut router = Router::prepare(&wiring.to_discord(&phone))?;
     router.start()?;
     for webhook in webhooks {
         router.post(webhook.to_string().as_bytes())?;
     }
-    until("the alerts", DEFAULT_TIMEOUT, || (phone.messages().len() == webhooks.len()).then_some(()))?;
-    let watchdog =
-        json!({"version": "4", "groupKey": "w", "alerts": [{"status": "firing", "labels": {"alertname": "Watchdog"}}]});
+    until("the alerts", DEFAULT_TIMEOUT, || {
+        (phone.messages().len() == webhooks.len()).then_some(())
+    })?;
+    let watchdog = json!({"version": "4", "groupKey": "w", "alerts": [{"status": "firing", "labels": {"alertname": "Watchdog"}}]});
     router.post(watchdog.to_string().as_bytes())?;
-    until("the report", DEFAULT_TIMEOUT, || router.log().find("weekly report sent")).with_context(|| router.log())?;
+    until("the report", DEFAULT_TIMEOUT, || {
+        router.log().find("weekly report sent")
+    })
+    .with_context(|| router.log())?;
     router.terminate(DEFAULT_TIMEOUT)?;
 
     // Discord's turn comes before that of the new target.
     #[expect(clippy::disallowed_methods, reason = "the test's own file")]
-    std::fs::write(router.config(), std::fs::read_to_string(router.config())?.replace("[phone]", "[phone, inbox]"))?;
+    std::fs::write(
+        router.config(),
+        std::fs::read_to_string(router.config())?.replace("[phone]", "[phone, inbox]"),
+    )?;
     router.start()?;
     router.post(watchdog.to_string().as_bytes())?;
-    let find = || mail.mailbox().into_iter().find(|mail| mail.everything().contains("Weekly report"));
+    let find = || {
+        mail.mailbox()
+            .into_iter()
+            .find(|mail| mail.everything().contains("Weekly report"))
+    };
     let mail = until("the mail", DEFAULT_TIMEOUT, find).with_context(|| router.log())?;
-    let reports: Vec<_> = phone.messages().into_iter().filter(|one| one.content().contains("Weekly report")).collect();
-    ensure!(reports.len() == 1 && !reports[0].rang() && phone.tally().refused == 0, "{reports:#?}");
-    println!("{}", json!({"discord": reports[0].versions[0].body, "mail": mail.part("text/html")}));
+    let reports: Vec<_> = phone
+        .messages()
+        .into_iter()
+        .filter(|one| one.content().contains("Weekly report"))
+        .collect();
+    ensure!(
+        reports.len() == 1 && !reports[0].rang() && phone.tally().refused == 0,
+        "{reports:#?}"
+    );
+    println!(
+        "{}",
+        json!({"discord": reports[0].versions[0].body, "mail": mail.part("text/html")})
+    );
     mail.part("text/plain").context("no text")
 }
 
-/// A Prometheus with a healthy week, and further samples: a metric, its labels, its value and its age.
+/// A Prometheus with a healthy week, and further samples: a metric, its labels, its value and its
+/// age.
 fn prometheus(further: &[(&str, &str, u64, u64)]) -> Result<Prometheus> {
-    let (now, tank, photos) = (unix_now(), r#"instance="odin",pool="tank""#, r#"instance="odin",target="photos""#);
+    let (now, tank, photos) = (
+        unix_now(),
+        r#"instance="odin",pool="tank""#,
+        r#"instance="odin",target="photos""#,
+    );
     let healthy = [
         ("up", r#"instance="odin""#, 1, 0),
         ("zfs_pool_expected", tank, 1, 0),
@@ -56,15 +88,44 @@ fn prometheus(further: &[(&str, &str, u64, u64)]) -> Result<Prometheus> {
         ("zfs_pool_usable_bytes", tank, 100, 0),
         ("zfs_pool_available_bytes", tank, 40, 7 * DAY),
         ("zfs_pool_available_bytes", tank, 38, 0),
-        ("zfs_pool_last_scrub_completed_timestamp_seconds", tank, now - 12 * DAY, 0),
-        ("backup_last_success_timestamp_seconds", photos, now - 5 * HOUR, 0),
-        ("backup_read_back_timestamp_seconds", photos, now - 2 * DAY, 0),
-        ("rpi_temperature_celsius", r#"instance="pi-1",sensor="soc""#, 55, 0),
-        ("rpi_temperature_celsius", r#"instance="pi-2:19134",sensor="soc""#, 71, 3 * DAY),
+        (
+            "zfs_pool_last_scrub_completed_timestamp_seconds",
+            tank,
+            now - 12 * DAY,
+            0,
+        ),
+        (
+            "backup_last_success_timestamp_seconds",
+            photos,
+            now - 5 * HOUR,
+            0,
+        ),
+        (
+            "backup_read_back_timestamp_seconds",
+            photos,
+            now - 2 * DAY,
+            0,
+        ),
+        (
+            "rpi_temperature_celsius",
+            r#"instance="pi-1",sensor="soc""#,
+            55,
+            0,
+        ),
+        (
+            "rpi_temperature_celsius",
+            r#"instance="pi-2:19134",sensor="soc""#,
+            71,
+            3 * DAY,
+        ),
     ];
     let mut text = String::new();
     for (metric, labels, value, age) in healthy.iter().chain(further) {
-        writeln!(text, "{metric}{{job=\"gjallarhorn-exporter\",{labels}}} {value} {}", now - age)?;
+        writeln!(
+            text,
+            "{metric}{{job=\"gjallarhorn-exporter\",{labels}}} {value} {}",
+            now - age
+        )?;
     }
     Prometheus::with_history(&text)
 }
@@ -77,8 +138,12 @@ fn assert_has(text: &str, parts: &[&str]) {
 
 #[test]
 fn without_prometheus_it_says_no_data_and_is_not_green() -> Result<()> {
-    let parts =
-        ["❔ Weekly report: data is missing", "Prometheus cannot be reached", "Pools\nno data", "Backups\nno data"];
+    let parts = [
+        "❔ Weekly report: data is missing",
+        "Prometheus cannot be reached",
+        "Pools\nno data",
+        "Backups\nno data",
+    ];
     assert_has(&report(free_port()?, &[])?, &parts);
     Ok(())
 }
@@ -103,10 +168,30 @@ fn a_bad_week() -> Result<()> {
     let silenced = r#"alertname="PiHot",alertstate="firing",severity="warning""#;
     let prometheus = prometheus(&[
         ("up", r#"instance="thor""#, 0, 0),
-        ("zfs_pool_expected", r#"instance="thor",pool="usb""#, 1, 2 * DAY),
-        ("zfs_pool_last_scrub_errors", r#"instance="odin",pool="tank""#, 3, 0),
-        ("backup_last_success_timestamp_seconds", r#"instance="odin",target="etcd""#, 0, 0),
-        ("backup_last_success_timestamp_seconds", dump, now - 3 * DAY, 0),
+        (
+            "zfs_pool_expected",
+            r#"instance="thor",pool="usb""#,
+            1,
+            2 * DAY,
+        ),
+        (
+            "zfs_pool_last_scrub_errors",
+            r#"instance="odin",pool="tank""#,
+            3,
+            0,
+        ),
+        (
+            "backup_last_success_timestamp_seconds",
+            r#"instance="odin",target="etcd""#,
+            0,
+            0,
+        ),
+        (
+            "backup_last_success_timestamp_seconds",
+            dump,
+            now - 3 * DAY,
+            0,
+        ),
         ("backup_deadline_timestamp_seconds", dump, now - DAY, 0),
         ("backup_read_back_timestamp_seconds", dump, 0, 0),
         ("ALERTS", silenced, 1, 600),

@@ -1,6 +1,7 @@
 //! Generates `docs/alerts.md`, which has one line for each alert.
 //!
-//! - [`rules`], [`rule_tests`]: read the rule files and their promtool tests, which have an example of each alert.
+//! - [`rules`], [`rule_tests`]: read the rule files and their promtool tests, which have an example
+//!   of each alert.
 //! - [`page`]: the text of the page.
 
 pub mod page;
@@ -27,11 +28,20 @@ const NOW: Timestamp = Timestamp::from_secs(1_767_579_600);
 /// When a file cannot be read, or an alert that a test expects has no rule or no runbook.
 pub fn generate(root: &Path) -> Result<Generated> {
     let folder = root.join("rules");
-    let sets = rules::SETS.iter().map(|set| rules::load_set(&folder.join(set))).collect::<Result<Vec<_>>>()?;
-    let lines: BTreeMap<_, _> = previews(&folder)?.into_iter().map(|(name, preview)| (name, preview.line)).collect();
+    let sets = rules::SETS
+        .iter()
+        .map(|set| rules::load_set(&folder.join(set)))
+        .collect::<Result<Vec<_>>>()?;
+    let lines: BTreeMap<_, _> = previews(&folder)?
+        .into_iter()
+        .map(|(name, preview)| (name, preview.line))
+        .collect();
     let text = page::page(&sets, &page::problems(&folder)?, &lines);
     for name in lines.keys() {
-        ensure!(text.contains(&format!("/{name}.md")), "the alert {name} of rules/tests has no rule or no runbook");
+        ensure!(
+            text.contains(&format!("/{name}.md")),
+            "the alert {name} of rules/tests has no rule or no runbook"
+        );
     }
     Ok(Generated::file(root.join("docs/alerts.md"), text))
 }
@@ -48,15 +58,21 @@ pub fn previews(rules: &Path) -> Result<BTreeMap<String, Preview>> {
     Ok(previews)
 }
 
-/// The router's notification for an example of the alert `name`; `None` for a heartbeat, which has no notification.
+/// The router's notification for an example of the alert `name`; `None` for a heartbeat, which has
+/// no notification.
 ///
 /// # Errors
 /// When the engine cannot parse the webhook.
 pub fn preview(name: &str, example: &Expected) -> Result<Option<Preview>> {
     let mut labels = example.labels.clone();
     labels.insert("alertname".to_owned(), name.to_owned());
-    let alert =
-        Alert { labels, annotations: example.annotations.clone(), starts_at: STARTS_AT.to_owned(), ends_at: None };
-    let webhook = gjallarhorn_engine::parse(&body(&[alert]), &Limits::default()).context("read our own webhook")?;
+    let alert = Alert {
+        labels,
+        annotations: example.annotations.clone(),
+        starts_at: STARTS_AT.to_owned(),
+        ends_at: None,
+    };
+    let webhook = gjallarhorn_engine::parse(&body(&[alert]), &Limits::default())
+        .context("read our own webhook")?;
     Ok(gjallarhorn_engine::preview(&webhook, "alertmanager", NOW))
 }

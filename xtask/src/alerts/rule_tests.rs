@@ -1,7 +1,7 @@
 //! Reads the promtool tests of the rules.
 //!
-//! promtool compares the expected alerts with the result of the rules. So an expected alert is exactly what Prometheus sends,
-//! with all templates filled in, and can be used as an example.
+//! promtool compares the expected alerts with the result of the rules. So an expected alert is
+//! exactly what Prometheus sends, with all templates filled in, and can be used as an example.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -52,7 +52,9 @@ pub fn load(rules: &Path) -> Result<Vec<RuleTest>> {
     let folder = rules.join("tests");
     let mut tests = Vec::new();
     for file in tree::files(&folder, ".yaml")? {
-        tests.extend(parse(&tree::read(&folder.join(&file))?).with_context(|| file.display().to_string())?);
+        tests.extend(
+            parse(&tree::read(&folder.join(&file))?).with_context(|| file.display().to_string())?,
+        );
     }
     Ok(tests)
 }
@@ -64,9 +66,15 @@ pub fn load(rules: &Path) -> Result<Vec<RuleTest>> {
 pub fn parse(text: &str) -> Result<Vec<RuleTest>> {
     let mut value: Value = yaml_serde::from_str(text).context("read a promtool test")?;
     // What is merged may have a merge key of its own.
-    (0..2).try_for_each(|_| value.apply_merge()).context("apply the merge keys of a promtool test")?;
+    (0..2)
+        .try_for_each(|_| value.apply_merge())
+        .context("apply the merge keys of a promtool test")?;
     let file: File = yaml_serde::from_value(value).context("understand a promtool test")?;
-    Ok(file.tests.into_iter().flat_map(|test| test.alert_rule_test).collect())
+    Ok(file
+        .tests
+        .into_iter()
+        .flat_map(|test| test.alert_rule_test)
+        .collect())
 }
 
 /// An example of each alert: the first expected one.
@@ -75,7 +83,9 @@ pub fn examples(tests: &[RuleTest]) -> BTreeMap<String, Expected> {
     let mut examples = BTreeMap::new();
     for test in tests {
         if let Some(first) = test.exp_alerts.first() {
-            examples.entry(test.alertname.clone()).or_insert_with(|| first.clone());
+            examples
+                .entry(test.alertname.clone())
+                .or_insert_with(|| first.clone());
         }
     }
     examples

@@ -14,7 +14,8 @@ pub struct Alert {
     /// The alert's name; empty for a recording rule.
     #[serde(rename = "alert", default)]
     pub name: String,
-    /// PromQL: the condition and the data that shows health or removal, from the recording rules if the alert has some.
+    /// PromQL: the condition and the data that shows health or removal, from the recording rules if
+    /// the alert has some.
     pub expr: String,
     /// Static labels.
     #[serde(default)]
@@ -63,7 +64,9 @@ pub fn load(rules: &Path) -> Result<Vec<Alert>> {
 pub fn load_set(folder: &Path) -> Result<Vec<Alert>> {
     let mut alerts = Vec::new();
     for file in tree::files(folder, ".yaml")? {
-        alerts.extend(parse(&tree::read(&folder.join(&file))?).with_context(|| file.display().to_string())?);
+        alerts.extend(
+            parse(&tree::read(&folder.join(&file))?).with_context(|| file.display().to_string())?,
+        );
     }
     Ok(alerts)
 }
@@ -74,11 +77,20 @@ pub fn load_set(folder: &Path) -> Result<Vec<Alert>> {
 /// When the text is not a rule file.
 pub fn parse(text: &str) -> Result<Vec<Alert>> {
     let file: File = yaml_serde::from_str(text).context("read a rule file")?;
-    let rules: Vec<Rule> = file.groups.into_iter().flat_map(|group| group.rules).collect();
-    let terms = rules.iter().filter(|rule| rule.record.starts_with("gjallarhorn:term:"));
-    let terms: Vec<_> = terms.map(|rule| (rule.record.clone(), rule.rest.expr.clone())).collect();
+    let rules: Vec<Rule> = file
+        .groups
+        .into_iter()
+        .flat_map(|group| group.rules)
+        .collect();
+    let terms = rules
+        .iter()
+        .filter(|rule| rule.record.starts_with("gjallarhorn:term:"));
+    let terms: Vec<_> = terms
+        .map(|rule| (rule.record.clone(), rule.rest.expr.clone()))
+        .collect();
     let rules = rules.into_iter().map(|rule| rule.rest);
-    let (recorded, mut alerts): (Vec<Alert>, Vec<Alert>) = rules.partition(|rule| rule.name.is_empty());
+    let (recorded, mut alerts): (Vec<Alert>, Vec<Alert>) =
+        rules.partition(|rule| rule.name.is_empty());
     for alert in &mut alerts {
         let is_own = |rule: &&Alert| {
             rule.labels.get("alertname") == Some(&alert.name)
@@ -87,9 +99,19 @@ pub fn parse(text: &str) -> Result<Vec<Alert>> {
         if let Some(observation) = recorded.iter().find(is_own) {
             alert.expr.clone_from(&observation.expr);
         }
-        let is_removal = |rule: &&Alert| rule.labels.get("alert_state").is_some_and(|state| state == "removed");
-        for clause in recorded.iter().filter(is_removal).flat_map(|rule| rule.expr.split("\nor ")) {
-            if clause.split(['"', '|']).any(|word| word == alert.name) || clause.contains("{alert_group=") {
+        let is_removal = |rule: &&Alert| {
+            rule.labels
+                .get("alert_state")
+                .is_some_and(|state| state == "removed")
+        };
+        for clause in recorded
+            .iter()
+            .filter(is_removal)
+            .flat_map(|rule| rule.expr.split("\nor "))
+        {
+            if clause.split(['"', '|']).any(|word| word == alert.name)
+                || clause.contains("{alert_group=")
+            {
                 alert.expr += &format!("\nor {clause}");
             }
         }

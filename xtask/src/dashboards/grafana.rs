@@ -1,4 +1,5 @@
-//! The JSON model of a dashboard (schema version 39, for Grafana 9.3 and newer), for import by hand and by provisioning.
+//! The JSON model of a dashboard (schema version 39, for Grafana 9.3 and newer), for import by hand
+//! and by provisioning.
 
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
@@ -50,10 +51,22 @@ fn requires() -> Value {
 fn variables(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
     let source = json!({"current": {}, "hide": 0, "includeAll": false, "label": "Data Source", "multi": false,
         "name": "datasource", "options": [], "query": "prometheus", "refresh": 1, "regex": "", "type": "datasource"});
-    let job = dashboard.variables.first().map(|first| variable("job", &metric(&first.of)));
+    let job = dashboard
+        .variables
+        .first()
+        .map(|first| variable("job", &metric(&first.of)));
     let rest = dashboard.variables.iter().enumerate();
-    let rest = rest.map(|(at, one)| Ok(variable(&one.label, &common.expand(&one.of, &dashboard.variables[..at])?)));
-    std::iter::once(source).chain(job).map(Ok).chain(rest).collect()
+    let rest = rest.map(|(at, one)| {
+        Ok(variable(
+            &one.label,
+            &common.expand(&one.of, &dashboard.variables[..at])?,
+        ))
+    });
+    std::iter::once(source)
+        .chain(job)
+        .map(Ok)
+        .chain(rest)
+        .collect()
 }
 
 /// The metric of a selector. The variable `job` has the jobs with this metric.
@@ -70,16 +83,21 @@ fn variable(label: &str, selector: &str) -> Value {
         "sort": 1, "type": "query"})
 }
 
-/// All panels with their positions: rows from top to bottom, panels from left to right. The second panel is that of the exporters.
+/// All panels with their positions: rows from top to bottom, panels from left to right. The second
+/// panel is that of the exporters.
 fn panels(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
     let mut rows = dashboard.rows.clone();
-    let first = rows.first_mut().filter(|row| !row.panels.is_empty()).context("the first row has no panel")?;
+    let first = rows
+        .first_mut()
+        .filter(|row| !row.panels.is_empty())
+        .context("the first row has no panel")?;
     first.panels.insert(1, common.exporters(dashboard));
     let (mut layout, mut all) = (Layout::default(), Vec::new());
     for row in &rows {
         all.push(layout.heading(&row.row));
         for panel in &row.panels {
-            let expressions = expressions(dashboard, panel, common).with_context(|| panel.title.clone())?;
+            let expressions =
+                expressions(dashboard, panel, common).with_context(|| panel.title.clone())?;
             let (width, height) = panel.size.unwrap_or_else(|| panel::size(panel.kind));
             let place = layout.place(width, height);
             all.push(panel::render(panel, layout.id, &place, &expressions));
@@ -129,9 +147,18 @@ mod tests {
     #[test]
     fn a_panel_that_does_not_fit_is_on_the_next_line() {
         let mut layout = Layout::default();
-        assert_eq!(layout.place(24, 1), json!({"h": 1, "w": 24, "x": 0, "y": 0}));
-        assert_eq!(layout.place(12, 8), json!({"h": 8, "w": 12, "x": 0, "y": 1}));
-        assert_eq!(layout.place(12, 4), json!({"h": 4, "w": 12, "x": 12, "y": 1}));
+        assert_eq!(
+            layout.place(24, 1),
+            json!({"h": 1, "w": 24, "x": 0, "y": 0})
+        );
+        assert_eq!(
+            layout.place(12, 8),
+            json!({"h": 8, "w": 12, "x": 0, "y": 1})
+        );
+        assert_eq!(
+            layout.place(12, 4),
+            json!({"h": 4, "w": 12, "x": 12, "y": 1})
+        );
         assert_eq!(layout.place(6, 4), json!({"h": 4, "w": 6, "x": 0, "y": 9}));
     }
 }

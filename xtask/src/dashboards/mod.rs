@@ -1,7 +1,9 @@
 //! Generates the dashboards: from a short YAML source to the JSON that Grafana imports.
 //!
-//! - [`source`]: the format of the sources, `dashboards/source/*.yaml`. Start here. [`terms`]: what they share.
-//! - [`grafana`]: the JSON of a dashboard. [`panel`]: the JSON of a panel, with `table` and [`colours`].
+//! - [`source`]: the format of the sources, `dashboards/source/*.yaml`. Start here. [`terms`]: what
+//!   they share.
+//! - [`grafana`]: the JSON of a dashboard. [`panel`]: the JSON of a panel, with `table` and
+//!   [`colours`].
 //! - `missing`: what a panel shows when data is missing. [`file`]: the JSON as text.
 
 pub mod colours;
@@ -28,13 +30,25 @@ use crate::{Generated, tree};
 pub fn generate(root: &Path) -> Result<Generated> {
     let (folder, sources) = (root.join("dashboards"), root.join("dashboards/source"));
     let common = terms::Common::parse(&tree::read(&sources.join("common.yml"))?)?;
-    let common = common.with("explained", inhibitions::explained(&tree::read(&root.join("rules/inhibitions.yaml"))?)?);
+    let common = common.with(
+        "explained",
+        inhibitions::explained(&tree::read(&root.join("rules/inhibitions.yaml"))?)?,
+    );
     let problems = problems(&root.join("rules"))?;
     let render = |name: &Path| -> Result<_> {
-        let dashboard = source::Dashboard::parse(&tree::read(&sources.join(name))?)?.with_problems(&problems);
-        Ok((folder.join(format!("{}.json", dashboard.uid)), file::text(&grafana::render(&dashboard, &common)?)))
+        let dashboard =
+            source::Dashboard::parse(&tree::read(&sources.join(name))?)?.with_problems(&problems);
+        Ok((
+            folder.join(format!("{}.json", dashboard.uid)),
+            file::text(&grafana::render(&dashboard, &common)?),
+        ))
     };
     let names = tree::files(&sources, ".yaml")?;
-    let files = names.iter().map(|name| render(name).with_context(|| format!("dashboards/source/{}", name.display())));
-    Ok(Generated { files: files.collect::<Result<_>>()?, folders: vec![(folder, ".json")] })
+    let files = names
+        .iter()
+        .map(|name| render(name).with_context(|| format!("dashboards/source/{}", name.display())));
+    Ok(Generated {
+        files: files.collect::<Result<_>>()?,
+        folders: vec![(folder, ".json")],
+    })
 }

@@ -6,11 +6,13 @@ use super::colours::{self, NO_DATA};
 use super::source::{Ask, Kind, Panel};
 use super::table::{self, field_override};
 
-/// The least time between two points of a rate. Grafana makes `$__rate_interval` from it and from the scrape interval of the data
-/// source, which is 15 s unless somebody sets it. A rate needs two samples, also with one scrape in two minutes.
+/// The least time between two points of a rate. Grafana makes `$__rate_interval` from it and from
+/// the scrape interval of the data source, which is 15 s unless somebody sets it. A rate needs two
+/// samples, also with one scrape in two minutes.
 const RATE_STEP: &str = "5m";
 
-/// Units of values that are often 0 all the time. Grafana then draws an axis up to 100, which is 10000 % for a share.
+/// Units of values that are often 0 all the time. Grafana then draws an axis up to 100, which is
+/// 10000 % for a share.
 const FROM_ZERO: [&str; 4] = ["none", "percentunit", "s", "bytes"];
 
 /// The data source that is selected in the dashboard.
@@ -46,7 +48,10 @@ pub fn render(panel: &Panel, id: u32, place: &Value, expressions: &[String]) -> 
         "transformations": table::transformations(panel),
         "type": kind(panel.kind),
     });
-    if expressions.iter().any(|expression| expression.contains("$__rate_interval")) {
+    if expressions
+        .iter()
+        .any(|expression| expression.contains("$__rate_interval"))
+    {
         json["interval"] = json!(RATE_STEP);
     }
     json
@@ -65,17 +70,30 @@ fn kind(kind: Kind) -> &'static str {
 /// A panel of current values asks for the present only, so that it cannot show an earlier value.
 fn targets(panel: &Panel, expressions: &[String]) -> Vec<Value> {
     let over_time = matches!(panel.kind, Kind::Lines | Kind::Timeline);
-    let format = if matches!(panel.kind, Kind::Table | Kind::Matrix) { "table" } else { "time_series" };
+    let format = if matches!(panel.kind, Kind::Table | Kind::Matrix) {
+        "table"
+    } else {
+        "time_series"
+    };
     let target = |((letter, ask), expression): ((char, &Ask), &String)| {
         json!({"datasource": datasource(), "editorMode": "code", "expr": expression, "format": format,
             "instant": !over_time, "legendFormat": ask.legend, "range": over_time, "refId": letter.to_string()})
     };
-    ('A'..='Z').zip(&panel.ask).zip(expressions).map(target).collect()
+    ('A'..='Z')
+        .zip(&panel.ask)
+        .zip(expressions)
+        .map(target)
+        .collect()
 }
 
 fn defaults(panel: &Panel) -> Value {
-    // Only the columns of numbers get the mapping for missing values: Grafana 9 takes every text for NaN.
-    let mappings = if panel.kind == Kind::Table { json!([]) } else { colours::of_numbers(&panel.words, NO_DATA) };
+    // Only the columns of numbers get the mapping for missing values: Grafana 9 takes every text
+    // for NaN.
+    let mappings = if panel.kind == Kind::Table {
+        json!([])
+    } else {
+        colours::of_numbers(&panel.words, NO_DATA)
+    };
     let mut defaults = json!({"color": colour(panel.kind), "custom": custom(panel), "mappings": mappings,
         "noValue": NO_DATA, "thresholds": colours::thresholds(&panel.steps), "unit": panel.unit});
     if panel.kind == Kind::Bars && panel.unit == "percentunit" {
@@ -84,7 +102,11 @@ fn defaults(panel: &Panel) -> Value {
     }
     if let (Kind::Bars, [ask]) = (panel.kind, panel.ask.as_slice()) {
         // Without a name of its own, a single bar has none.
-        defaults["displayName"] = json!(ask.legend.replace("{{", "${__field.labels.").replace("}}", "}"));
+        defaults["displayName"] = json!(
+            ask.legend
+                .replace("{{", "${__field.labels.")
+                .replace("}}", "}")
+        );
     }
     defaults
 }
@@ -101,7 +123,11 @@ fn colour(kind: Kind) -> Value {
 fn custom(panel: &Panel) -> Value {
     match panel.kind {
         Kind::Lines => {
-            let style = if panel.steps.is_empty() { "off" } else { "dashed" };
+            let style = if panel.steps.is_empty() {
+                "off"
+            } else {
+                "dashed"
+            };
             let mut custom = json!({"drawStyle": "line", "fillOpacity": 8, "lineWidth": 1, "showPoints": "never",
                 "spanNulls": false, "thresholdsStyle": {"mode": style}});
             if FROM_ZERO.contains(&panel.unit.as_str()) {
@@ -117,13 +143,19 @@ fn custom(panel: &Panel) -> Value {
 }
 
 fn overrides(panel: &Panel) -> Vec<Value> {
-    panel.ask.iter().filter_map(tile_override).chain(table::overrides(panel)).collect()
+    panel
+        .ask
+        .iter()
+        .filter_map(tile_override)
+        .chain(table::overrides(panel))
+        .collect()
 }
 
 /// Unit, texts and colours of one tile, which Grafana finds by its legend.
 fn tile_override(ask: &Ask) -> Option<Value> {
     let unit = ask.unit.as_ref().map(|unit| ("unit", json!(unit)));
-    let words = (!ask.words.is_empty()).then(|| ("mappings", colours::of_numbers(&ask.words, NO_DATA)));
+    let words =
+        (!ask.words.is_empty()).then(|| ("mappings", colours::of_numbers(&ask.words, NO_DATA)));
     let steps = (!ask.steps.is_empty()).then(|| ("thresholds", colours::thresholds(&ask.steps)));
     let properties: Vec<_> = [unit, words, steps].into_iter().flatten().collect();
     (!properties.is_empty()).then(|| field_override(&ask.legend, properties))
@@ -136,9 +168,17 @@ fn options(panel: &Panel) -> Value {
             let coloured = !panel.steps.is_empty() || !panel.words.is_empty();
             let colour = if coloured { "background" } else { "value" };
             // With "auto", a single tile has no name.
-            let text = if panel.ask.iter().all(|ask| ask.legend.is_empty()) { "value" } else { "value_and_name" };
+            let text = if panel.ask.iter().all(|ask| ask.legend.is_empty()) {
+                "value"
+            } else {
+                "value_and_name"
+            };
             // Grafana shrinks the names of narrow tiles until nobody can read them.
-            let sizes = if text == "value" { json!({}) } else { json!({"titleSize": 13, "valueSize": 18}) };
+            let sizes = if text == "value" {
+                json!({})
+            } else {
+                json!({"titleSize": 13, "valueSize": 18})
+            };
             json!({"text": sizes, "colorMode": colour, "graphMode": "none", "justifyMode": "auto", "orientation": "auto",
             "reduceOptions": now, "textMode": text, "wideLayout": true})
         }

@@ -1,7 +1,7 @@
 //! The source of a dashboard, a YAML file.
 //!
-//! Expressions may use `@`, which [`super::terms`] explains. A colour is `red`, or `red 80` for red from 80 on. `words` replaces values
-//! by texts: `TEXT COLOUR`.
+//! Expressions may use `@`, which [`super::terms`] explains. A colour is `red`, or `red 80` for red
+//! from 80 on. `words` replaces values by texts: `TEXT COLOUR`.
 
 use std::collections::BTreeMap;
 
@@ -23,9 +23,11 @@ pub struct Dashboard {
     pub span: String,
     /// The roles of the exporter that it shows, as a pattern.
     pub role: String,
-    /// Other programs that it needs: a selector of `up`. Those that are down are named beside the exporters.
+    /// Other programs that it needs: a selector of `up`. Those that are down are named beside the
+    /// exporters.
     pub others: Option<String>,
-    /// Its variables, in order. The data source and `job` are added before them. Without any, the dashboard always shows everything.
+    /// Its variables, in order. The data source and `job` are added before them. Without any, the
+    /// dashboard always shows everything.
     #[serde(default)]
     pub variables: Vec<Variable>,
     /// Its rows, from top to bottom.
@@ -68,9 +70,11 @@ pub enum Kind {
     Lines,
     /// States over time.
     Timeline,
-    /// A table of the current values. The results of several queries are joined by their common labels.
+    /// A table of the current values. The results of several queries are joined by their common
+    /// labels.
     Table,
-    /// A table of the current values, with a row for each value of one label and a column for each value of another.
+    /// A table of the current values, with a row for each value of one label and a column for each
+    /// value of another.
     Matrix,
 }
 
@@ -100,12 +104,14 @@ pub struct Panel {
     /// The labels that name a row of a table, or a tile.
     #[serde(default)]
     pub by: Vec<String>,
-    /// A selector with a series for each row or tile. One that was there within a day stays, as "no data", while its source is silent.
+    /// A selector with a series for each row or tile. One that was there within a day stays, as "no
+    /// data", while its source is silent.
     pub known: Option<String>,
-    /// Makes a table a list of findings, with the verdict in this label. It has a row "no data" for each host with a gap, and a row
-    /// "none" if there is neither a finding nor a gap.
+    /// Makes a table a list of findings, with the verdict in this label. It has a row "no data" for
+    /// each host with a gap, and a row "none" if there is neither a finding nor a gap.
     pub list: Option<String>,
-    /// The rows of a table that come after all others: the right side of an `unless`. In both parts, the highest value is first.
+    /// The rows of a table that come after all others: the right side of an `unless`. In both
+    /// parts, the highest value is first.
     pub last: Option<String>,
     /// Its queries.
     pub ask: Vec<Ask>,
@@ -132,8 +138,9 @@ pub struct Ask {
     /// The legend of a series, with labels in `{{}}`.
     #[serde(default)]
     pub legend: String,
-    /// For a number about all hosts, or a list: has a series for each host of which something is not known. Then the number is not
-    /// shown in green. The default is `@gaps` of the panel's roles.
+    /// For a number about all hosts, or a list: has a series for each host of which something is
+    /// not known. Then the number is not shown in green. The default is `@gaps` of the panel's
+    /// roles.
     pub gaps: Option<String>,
     /// The unit of this tile, if not that of the panel.
     pub unit: Option<String>,
@@ -186,12 +193,20 @@ impl Dashboard {
         yaml_serde::from_str(text).context("read the source of a dashboard")
     }
 
-    /// Fills in the texts of the columns with [`Column::runbooks`]: `problems` has a sentence for each alert.
+    /// Fills in the texts of the columns with [`Column::runbooks`]: `problems` has a sentence for
+    /// each alert.
     #[must_use]
     pub fn with_problems(mut self, problems: &BTreeMap<String, String>) -> Self {
-        let columns = self.rows.iter_mut().flat_map(|row| &mut row.panels).flat_map(|panel| &mut panel.columns);
+        let columns = self
+            .rows
+            .iter_mut()
+            .flat_map(|row| &mut row.panels)
+            .flat_map(|panel| &mut panel.columns);
         for column in columns.filter(|column| column.runbooks) {
-            column.words = problems.iter().map(|(name, text)| (name.clone(), format!("{text} text"))).collect();
+            column.words = problems
+                .iter()
+                .map(|(name, text)| (name.clone(), format!("{text} text")))
+                .collect();
         }
         self
     }
@@ -204,6 +219,9 @@ mod tests {
     #[test]
     fn an_unknown_key_is_refused() {
         assert!(Dashboard::parse("{title: t, uid: u, about: a, role: r, rows: []}").is_ok());
-        assert!(Dashboard::parse("{title: t, uid: u, about: a, role: r, rows: [], colour: red}").is_err());
+        assert!(
+            Dashboard::parse("{title: t, uid: u, about: a, role: r, rows: [], colour: red}")
+                .is_err()
+        );
     }
 }

@@ -19,10 +19,14 @@ fn pixels(characters: usize) -> usize {
     characters * 15 / 2 + 20
 }
 
-/// How a cell shows its colour: `displayMode` for Grafana 9.3, and `cellOptions` for later versions.
+/// How a cell shows its colour: `displayMode` for Grafana 9.3, and `cellOptions` for later
+/// versions.
 fn cell(background: bool) -> (&'static str, Value) {
     if background {
-        ("color-background-solid", json!({"type": "color-background", "mode": "basic"}))
+        (
+            "color-background-solid",
+            json!({"type": "color-background", "mode": "basic"}),
+        )
     } else {
         ("color-text", json!({"type": "color-text"}))
     }
@@ -30,7 +34,10 @@ fn cell(background: bool) -> (&'static str, Value) {
 
 fn cell_properties(background: bool) -> [(&'static str, Value); 2] {
     let (mode, options) = cell(background);
-    [("custom.displayMode", json!(mode)), ("custom.cellOptions", options)]
+    [
+        ("custom.displayMode", json!(mode)),
+        ("custom.cellOptions", options),
+    ]
 }
 
 /// The settings of all columns.
@@ -41,18 +48,34 @@ pub(super) fn custom(panel: &Panel) -> Value {
 
 /// The settings of each column.
 pub(super) fn overrides(panel: &Panel) -> Vec<Value> {
-    let names = panel.matrix.iter().map(|(down, across)| row_names(down, across));
-    names.chain(panel.columns.iter().map(|column| column_override(panel, column))).collect()
+    let names = panel
+        .matrix
+        .iter()
+        .map(|(down, across)| row_names(down, across));
+    names
+        .chain(
+            panel
+                .columns
+                .iter()
+                .map(|column| column_override(panel, column)),
+        )
+        .collect()
 }
 
 /// The first column of a matrix, which Grafana calls `down\across`.
 fn row_names(down: &str, across: &str) -> Value {
     let mut properties = vec![
         ("mappings", colours::of_texts(&[].into())),
-        ("custom.minWidth", json!(pixels(if down == "instance" { LABEL } else { 16 }))),
+        (
+            "custom.minWidth",
+            json!(pixels(if down == "instance" { LABEL } else { 16 })),
+        ),
     ];
     properties.extend(cell_properties(false));
-    properties.push(("displayName", json!(if down == "instance" { "host" } else { down })));
+    properties.push((
+        "displayName",
+        json!(if down == "instance" { "host" } else { down }),
+    ));
     field_override(&format!("{down}\\{across}"), properties)
 }
 
@@ -60,7 +83,9 @@ fn row_names(down: &str, across: &str) -> Value {
 fn column_override(panel: &Panel, column: &Column) -> Value {
     let mut words = column.words.clone();
     if panel.list.as_ref() == Some(&column.of) {
-        words.entry("none".to_owned()).or_insert_with(|| "none green".to_owned());
+        words
+            .entry("none".to_owned())
+            .or_insert_with(|| "none green".to_owned());
         words.insert(NO_DATA.to_owned(), format!("{NO_DATA} {}", colours::GREY));
     }
     // The rows "none" and "no data" of a list have no numbers.
@@ -69,7 +94,10 @@ fn column_override(panel: &Panel, column: &Column) -> Value {
     match column.query() {
         Some(_) => properties.push(("mappings", colours::of_numbers(&words, missing))),
         // An empty label is no missing value.
-        None => properties.extend([("mappings", colours::of_texts(&words)), ("noValue", json!("-"))]),
+        None => properties.extend([
+            ("mappings", colours::of_texts(&words)),
+            ("noValue", json!("-")),
+        ]),
     }
     properties.extend(column.unit.as_ref().map(|unit| ("unit", json!(unit))));
     if !column.steps.is_empty() {
@@ -78,29 +106,57 @@ fn column_override(panel: &Panel, column: &Column) -> Value {
     if column.runbooks {
         // The command `dashboards` and the chart fill this in, if they know where the runbooks are.
         properties.push(("links", json!([])));
-    } else if !column.steps.is_empty() || words.values().any(|word| colours::split(word).1 != "text") {
+    } else if !column.steps.is_empty()
+        || words.values().any(|word| colours::split(word).1 != "text")
+    {
         properties.extend(cell_properties(true));
     }
     field_override(&column.heading, properties)
 }
 
-/// Grafana gives equal parts of the room to the columns that have only a least width. The verdict needs no more than it has, and a
-/// long text would push the others out of the panel.
+/// Grafana gives equal parts of the room to the columns that have only a least width. The verdict
+/// needs no more than it has, and a long text would push the others out of the panel.
 fn width(panel: &Panel, column: &Column) -> (&'static str, Value) {
-    let words = column.words.values().filter(|_| !column.runbooks).map(|word| colours::split(word).0.chars().count());
-    let number =
-        column.unit.as_deref().filter(|unit| !["percentunit", "celsius", "volt"].contains(unit)).map(|_| NUMBER);
-    let longest = words.chain(number).chain(column.fits).fold(column.heading.chars().count().max(LABEL), usize::max);
+    let words = column
+        .words
+        .values()
+        .filter(|_| !column.runbooks)
+        .map(|word| colours::split(word).0.chars().count());
+    let number = column
+        .unit
+        .as_deref()
+        .filter(|unit| !["percentunit", "celsius", "volt"].contains(unit))
+        .map(|_| NUMBER);
+    let longest = words
+        .chain(number)
+        .chain(column.fits)
+        .fold(column.heading.chars().count().max(LABEL), usize::max);
     let is_coloured = !column.steps.is_empty() || !column.words.is_empty();
-    let is_verdict = is_coloured && panel.columns.first().is_some_and(|first| first.of == column.of);
-    let is_fixed = is_verdict || longest > LONG || (column.query().is_some() && panel.columns.len() > FEW);
-    (if is_fixed { "custom.width" } else { "custom.minWidth" }, json!(pixels(longest)))
+    let is_verdict = is_coloured
+        && panel
+            .columns
+            .first()
+            .is_some_and(|first| first.of == column.of);
+    let is_fixed =
+        is_verdict || longest > LONG || (column.query().is_some() && panel.columns.len() > FEW);
+    (
+        if is_fixed {
+            "custom.width"
+        } else {
+            "custom.minWidth"
+        },
+        json!(pixels(longest)),
+    )
 }
 
 /// How Grafana makes one table of the results.
 pub(super) fn transformations(panel: &Panel) -> Vec<Value> {
     match panel.kind {
-        Kind::Matrix => panel.matrix.iter().map(|(down, across)| matrix(down, across)).collect(),
+        Kind::Matrix => panel
+            .matrix
+            .iter()
+            .map(|(down, across)| matrix(down, across))
+            .collect(),
         Kind::Table => {
             let join = (panel.ask.len() > 1).then(|| json!({"id": "merge", "options": {}}));
             join.into_iter().chain(select_columns(panel)).collect()
@@ -121,9 +177,15 @@ fn select_columns(panel: &Panel) -> [Value; 2] {
         None => column.of.clone(),
     };
     let names: Vec<String> = panel.columns.iter().map(name).collect();
-    let order: Map<String, Value> = names.iter().enumerate().map(|(at, name)| (name.clone(), json!(at))).collect();
+    let order: Map<String, Value> = names
+        .iter()
+        .enumerate()
+        .map(|(at, name)| (name.clone(), json!(at)))
+        .collect();
     let pairs = names.iter().zip(&panel.columns);
-    let headings: Map<String, Value> = pairs.map(|(name, column)| (name.clone(), json!(column.heading))).collect();
+    let headings: Map<String, Value> = pairs
+        .map(|(name, column)| (name.clone(), json!(column.heading)))
+        .collect();
     [
         json!({"id": "filterFieldsByName", "options": {"include": {"names": names}}}),
         json!({"id": "organize", "options": {"excludeByName": {}, "indexByName": order, "renameByName": headings}}),
@@ -132,7 +194,10 @@ fn select_columns(panel: &Panel) -> [Value; 2] {
 
 /// Settings for the field with this name.
 pub(super) fn field_override(name: &str, properties: Vec<(&str, Value)>) -> Value {
-    let properties: Vec<Value> = properties.into_iter().map(|(id, value)| json!({"id": id, "value": value})).collect();
+    let properties: Vec<Value> = properties
+        .into_iter()
+        .map(|(id, value)| json!({"id": id, "value": value}))
+        .collect();
     json!({"matcher": {"id": "byName", "options": name}, "properties": properties})
 }
 

@@ -1,7 +1,10 @@
-//! What all dashboards share, `dashboards/source/common.yml`, and the meaning of `@` in an expression:
+//! What all dashboards share, `dashboards/source/common.yml`, and the meaning of `@` in an
+//! expression:
 //!
-//! - `@` stands for the matchers of all variables, and `@host` for those of the host only: `zfs_pool_state{@,state="online"}`.
-//! - `@name` or `@name(first; second)` stands for a term, in which `%1` and `%2` are the arguments. A missing argument is empty.
+//! - `@` stands for the matchers of all variables, and `@host` for those of the host only:
+//!   `zfs_pool_state{@,state="online"}`.
+//! - `@name` or `@name(first; second)` stands for a term, in which `%1` and `%2` are the arguments.
+//!   A missing argument is empty.
 //! - `@` before a space is the modifier of PromQL.
 
 use std::collections::BTreeMap;
@@ -41,7 +44,11 @@ impl Common {
 
     /// The panel that says which exporters of this dashboard are down.
     pub(super) fn exporters(&self, dashboard: &Dashboard) -> Panel {
-        let others = dashboard.others.as_ref().map(|up| format!("@others_down({up}) or ")).unwrap_or_default();
+        let others = dashboard
+            .others
+            .as_ref()
+            .map(|up| format!("@others_down({up}) or "))
+            .unwrap_or_default();
         let mut panel = self.exporters.clone();
         for ask in &mut panel.ask {
             ask.expr = others.clone() + &ask.expr.replace("%1", &dashboard.role);
@@ -51,38 +58,68 @@ impl Common {
 
     /// An expression on one line and without `@`.
     pub(super) fn expand(&self, text: &str, variables: &[Variable]) -> Result<String> {
-        let labels: Vec<&str> = variables.iter().map(|variable| variable.label.as_str()).collect();
-        Ok(self.replace(text, &labels, DEPTH)?.split_whitespace().collect::<Vec<_>>().join(" "))
+        let labels: Vec<&str> = variables
+            .iter()
+            .map(|variable| variable.label.as_str())
+            .collect();
+        Ok(self
+            .replace(text, &labels, DEPTH)?
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" "))
     }
 
     fn replace(&self, text: &str, labels: &[&str], depth: usize) -> Result<String> {
-        let Some((before, after)) = text.split_once('@') else { return Ok(text.to_owned()) };
-        let length = after.find(|letter: char| !letter.is_ascii_lowercase() && letter != '_').unwrap_or(after.len());
+        let Some((before, after)) = text.split_once('@') else {
+            return Ok(text.to_owned());
+        };
+        let length = after
+            .find(|letter: char| !letter.is_ascii_lowercase() && letter != '_')
+            .unwrap_or(after.len());
         let (meaning, rest) = match after.split_at(length) {
             ("", rest) if rest.starts_with(' ') => ("@".to_owned(), rest),
             ("", rest) => (matchers(labels.iter().copied()), rest),
             ("host", rest) if labels.is_empty() => ("job=~\".*\"".to_owned(), rest),
-            ("host", rest) => (matchers(labels.iter().copied().filter(|label| *label == "instance")), rest),
+            ("host", rest) => (
+                matchers(labels.iter().copied().filter(|label| *label == "instance")),
+                rest,
+            ),
             (name, rest) => {
                 ensure!(depth > 0, "the term @{name} uses itself");
-                let term = self.terms.get(name).with_context(|| format!("there is no term @{name}"))?;
-                let (arguments, rest) = arguments(rest).with_context(|| format!("@{name}( has no end"))?;
+                let term = self
+                    .terms
+                    .get(name)
+                    .with_context(|| format!("there is no term @{name}"))?;
+                let (arguments, rest) =
+                    arguments(rest).with_context(|| format!("@{name}( has no end"))?;
                 let (first, second) = arguments.split_once("; ").unwrap_or((arguments, ""));
                 let term = term.replace("%1", first).replace("%2", second);
-                (format!("({})", self.replace(term.trim(), labels, depth - 1)?), rest)
+                (
+                    format!("({})", self.replace(term.trim(), labels, depth - 1)?),
+                    rest,
+                )
             }
         };
-        Ok(format!("{before}{meaning}{}", self.replace(rest, labels, depth)?))
+        Ok(format!(
+            "{before}{meaning}{}",
+            self.replace(rest, labels, depth)?
+        ))
     }
 }
 
 fn matchers<'a>(labels: impl Iterator<Item = &'a str>) -> String {
-    std::iter::once("job").chain(labels).map(|label| format!("{label}=~\"${label}\"")).collect::<Vec<_>>().join(",")
+    std::iter::once("job")
+        .chain(labels)
+        .map(|label| format!("{label}=~\"${label}\""))
+        .collect::<Vec<_>>()
+        .join(",")
 }
 
-/// What is in the brackets at the start of a text, if there are any, and what follows. Arguments have no round brackets.
+/// What is in the brackets at the start of a text, if there are any, and what follows. Arguments
+/// have no round brackets.
 fn arguments(text: &str) -> Option<(&str, &str)> {
-    text.strip_prefix('(').map_or(Some(("", text)), |inside| inside.split_once(')'))
+    text.strip_prefix('(')
+        .map_or(Some(("", text)), |inside| inside.split_once(')'))
 }
 
 #[cfg(test)]
@@ -90,16 +127,26 @@ mod tests {
     use super::*;
 
     fn expand(text: &str, count: usize) -> Result<String> {
-        let common = "{terms: {one: 'a{@host,b=\"%1\",c=\"%2\"}', two: '@one(%1) > 0', round: '@round'},
+        let common =
+            "{terms: {one: 'a{@host,b=\"%1\",c=\"%2\"}', two: '@one(%1) > 0', round: '@round'},
             exporters: {kind: stat, title: t, about: a, ask: []}}";
-        let variables = ["instance", "pool"].map(|label| Variable { label: label.to_owned(), of: String::new() });
+        let variables = ["instance", "pool"].map(|label| Variable {
+            label: label.to_owned(),
+            of: String::new(),
+        });
         Common::parse(common)?.expand(text, &variables[..count])
     }
 
     #[test]
     fn variables_and_terms_are_filled_in() -> Result<()> {
-        assert_eq!(expand("a{@,b=\"c\"}", 2)?, "a{job=~\"$job\",instance=~\"$instance\",pool=~\"$pool\",b=\"c\"}");
-        assert_eq!(expand("a{@host} @ end()", 2)?, "a{job=~\"$job\",instance=~\"$instance\"} @ end()");
+        assert_eq!(
+            expand("a{@,b=\"c\"}", 2)?,
+            "a{job=~\"$job\",instance=~\"$instance\",pool=~\"$pool\",b=\"c\"}"
+        );
+        assert_eq!(
+            expand("a{@host} @ end()", 2)?,
+            "a{job=~\"$job\",instance=~\"$instance\"} @ end()"
+        );
         assert_eq!(expand("a{@}", 0)?, "a{job=~\"$job\"}");
         assert_eq!(
             expand("@one(x; y)\n or @two(z)", 0)?,
@@ -110,8 +157,15 @@ mod tests {
 
     #[test]
     fn a_mistake_names_the_term() {
-        for (text, error) in [("@three", "no term @three"), ("@one(x", "@one( has no end"), ("@round", "uses itself")] {
-            assert!(expand(text, 0).unwrap_err().to_string().contains(error), "{text}");
+        for (text, error) in [
+            ("@three", "no term @three"),
+            ("@one(x", "@one( has no end"),
+            ("@round", "uses itself"),
+        ] {
+            assert!(
+                expand(text, 0).unwrap_err().to_string().contains(error),
+                "{text}"
+            );
         }
     }
 }

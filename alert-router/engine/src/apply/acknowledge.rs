@@ -17,32 +17,63 @@ impl State {
                 group.acknowledged_at = Some(at);
                 group.count_acknowledgement(context);
             });
-            self.record_step(context, id, DecisionKind::Acknowledged, "somebody is on it".to_owned());
+            self.record_step(
+                context,
+                id,
+                DecisionKind::Acknowledged,
+                "somebody is on it".to_owned(),
+            );
         }
     }
 
     /// Lets the reminders of a group go on.
     pub(super) fn unacknowledge(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        if self.groups.get(id).is_some_and(|group| group.open && group.acknowledged_at.is_some()) {
+        if self
+            .groups
+            .get(id)
+            .is_some_and(|group| group.open && group.acknowledged_at.is_some())
+        {
             self.update_group(context.policy, id, |group| {
                 group.acknowledged_at = None;
                 group.count_acknowledgement(context);
             });
-            self.record_step(context, id, DecisionKind::Acknowledged, "nobody is on it any more".to_owned());
+            self.record_step(
+                context,
+                id,
+                DecisionKind::Acknowledged,
+                "nobody is on it any more".to_owned(),
+            );
         }
     }
 
-    /// Shows in the message of a group whether Alertmanager sends its alerts. If it does not, there are no reminders either.
-    pub(super) fn suppress(&mut self, context: &mut Context<'_>, id: &GroupId, suppression: Option<Suppression>) {
+    /// Shows in the message of a group whether Alertmanager sends its alerts. If it does not, there
+    /// are no reminders either.
+    pub(super) fn suppress(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        suppression: Option<Suppression>,
+    ) {
         let at = context.at;
-        if self.groups.get(id).is_some_and(|group| !group.open && suppression.is_none()) {
+        if self
+            .groups
+            .get(id)
+            .is_some_and(|group| !group.open && suppression.is_none())
+        {
             // A silence outlasts the episode. The message about the end does not show it.
             self.update_group(context.policy, id, |group| group.suppression = None);
-        } else if self.groups.get(id).is_some_and(|group| group.open && group.suppression != suppression) {
+        } else if self
+            .groups
+            .get(id)
+            .is_some_and(|group| group.open && group.suppression != suppression)
+        {
             self.update_group(context.policy, id, |group| group.suppression = suppression);
             let text = match suppression {
                 Some(Suppression::Silenced(until)) => {
-                    format!("silenced in Alertmanager until {}", day_and_time(until, at, &context.policy.zone))
+                    format!(
+                        "silenced in Alertmanager until {}",
+                        day_and_time(until, at, &context.policy.zone)
+                    )
                 }
                 Some(Suppression::Inhibited) => "inhibited in Alertmanager".to_owned(),
                 None => "no longer silenced in Alertmanager".to_owned(),
@@ -52,7 +83,13 @@ impl State {
     }
 
     /// Adds what happened to the message of a group, also if it is an old one, and to the ledger.
-    pub(super) fn record_step(&mut self, context: &mut Context<'_>, id: &GroupId, what: DecisionKind, text: String) {
+    pub(super) fn record_step(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        what: DecisionKind,
+        text: String,
+    ) {
         let (at, max_entries) = (context.at, context.policy.bounds.timeline);
         self.update_group(context.policy, id, |group| {
             group.record_state_change(at);

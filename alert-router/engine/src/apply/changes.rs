@@ -41,16 +41,29 @@ impl Change {
             Self::Fired => (DecisionKind::Fired, "the alert fires"),
             Self::Refired => (DecisionKind::Refired, "the alert fires again"),
             Self::Resolved => (DecisionKind::Resolved, "the sender reports its end"),
-            Self::Gone => (DecisionKind::Resolved, "the sender no longer has it, and never reported its end"),
-            Self::Outdated => (DecisionKind::Ignored, "the webhook is older than what is known about the alert"),
-            Self::BeforeStart => (DecisionKind::Ignored, "the alert ended before this router was first started"),
-            Self::Dropped => (DecisionKind::Dropped, "the group is full, the alert is only counted"),
+            Self::Gone => (
+                DecisionKind::Resolved,
+                "the sender no longer has it, and never reported its end",
+            ),
+            Self::Outdated => (
+                DecisionKind::Ignored,
+                "the webhook is older than what is known about the alert",
+            ),
+            Self::BeforeStart => (
+                DecisionKind::Ignored,
+                "the alert ended before this router was first started",
+            ),
+            Self::Dropped => (
+                DecisionKind::Dropped,
+                "the group is full, the alert is only counted",
+            ),
         }
     }
 }
 
 impl Changes {
-    /// Adds the alerts for which there was no room. They count as dropped only, whatever else happened to them.
+    /// Adds the alerts for which there was no room. They count as dropped only, whatever else
+    /// happened to them.
     pub(super) fn set_dropped(&mut self, dropped: Vec<TrackedAlert>) {
         if dropped.is_empty() {
             return;
@@ -61,14 +74,20 @@ impl Changes {
             keys.retain(|key| !dropped.contains(key));
             !keys.is_empty()
         });
-        self.alerts.insert(Change::Dropped, dropped.into_iter().collect());
+        self.alerts
+            .insert(Change::Dropped, dropped.into_iter().collect());
     }
 
     /// Whether an alert began to fire or ended.
     pub(super) fn alert_state(&self) -> bool {
-        [Change::Fired, Change::Refired, Change::Resolved, Change::Gone]
-            .iter()
-            .any(|change| self.alerts.contains_key(change))
+        [
+            Change::Fired,
+            Change::Refired,
+            Change::Resolved,
+            Change::Gone,
+        ]
+        .iter()
+        .any(|change| self.alerts.contains_key(change))
     }
 
     /// Adds the changes to the timeline.
@@ -88,14 +107,22 @@ impl Changes {
 }
 
 /// Adds what happened to some alerts to the timeline. Up to two alerts are named, more are counted.
-pub(super) fn add_to_timeline(group: &mut Group, keys: &[AlertKey], suffix: &str, at: Timestamp, max_entries: usize) {
+pub(super) fn add_to_timeline(
+    group: &mut Group,
+    keys: &[AlertKey],
+    suffix: &str,
+    at: Timestamp,
+    max_entries: usize,
+) {
     const MAX_NAMED: usize = 2;
     if keys.len() > MAX_NAMED {
         let suffix = if suffix.is_empty() { " began" } else { suffix };
         return group.add_to_timeline(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
     }
     for key in keys {
-        let Some(alert) = group.alerts.iter().find(|known| known.key == *key) else { continue };
+        let Some(alert) = group.alerts.iter().find(|known| known.key == *key) else {
+            continue;
+        };
         let text = match alert.ending() {
             Ending::Recovered => format!("{}{suffix}", describe::short_text(alert)),
             ending => format!("{} ({})", describe::short_text(alert), ending.word()),

@@ -1,4 +1,5 @@
-//! Timers: notifications that are given up, stale groups, groups that are deleted, silent senders, clock changes.
+//! Timers: notifications that are given up, stale groups, groups that are deleted, silent senders,
+//! clock changes.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -22,7 +23,11 @@ impl State {
         self.report_silent_senders(context);
         self.repeat_own_alerts(context);
         self.end_maintenance(context, |_, until| until <= at);
-        let due = self.index.reviews.iter().take_while(|(review_at, _)| *review_at <= at);
+        let due = self
+            .index
+            .reviews
+            .iter()
+            .take_while(|(review_at, _)| *review_at <= at);
         let due: Vec<GroupId> = due.map(|(_, id)| id.clone()).collect();
         self.review(context, &due);
         for id in self.expired(&self.index.closed_unsent, policy.give_up_after, at) {
@@ -43,9 +48,13 @@ impl State {
             return Some(Timestamp::default());
         }
         let senders = self.senders.iter().filter(|(_, sender)| !sender.silent);
-        let silences = senders.flat_map(|(name, sender)| sender.silence_timeouts(name, policy, self.started_at));
+        let silences = senders
+            .flat_map(|(name, sender)| sender.silence_timeouts(name, policy, self.started_at));
         let first_expiry = |groups: &BTreeSet<(Timestamp, GroupId)>, timeout| {
-            groups.iter().find(|(_, id)| !self.is_in_flight(id)).map(|(since, _)| since.after(timeout))
+            groups
+                .iter()
+                .find(|(_, id)| !self.is_in_flight(id))
+                .map(|(since, _)| since.after(timeout))
         };
         let groups = [
             first_expiry(&self.index.closed_unsent, policy.give_up_after),
@@ -55,51 +64,92 @@ impl State {
             self.maintenance.values().min().copied(),
             self.own_repeats(policy).map(|(_, due)| due).min(),
         ];
-        silences.map(|timeout| timeout.expires_at).chain(groups.into_iter().flatten()).min()
+        silences
+            .map(|timeout| timeout.expires_at)
+            .chain(groups.into_iter().flatten())
+            .min()
     }
 
-    /// The groups whose timeout has expired. A group with a notification in flight waits for the outcome.
-    fn expired(&self, groups: &BTreeSet<(Timestamp, GroupId)>, timeout: Duration, at: Timestamp) -> Vec<GroupId> {
-        let expired = groups.iter().take_while(|(since, _)| since.after(timeout) <= at);
-        expired.map(|(_, id)| id).filter(|id| !self.is_in_flight(id)).cloned().collect()
+    /// The groups whose timeout has expired. A group with a notification in flight waits for the
+    /// outcome.
+    fn expired(
+        &self,
+        groups: &BTreeSet<(Timestamp, GroupId)>,
+        timeout: Duration,
+        at: Timestamp,
+    ) -> Vec<GroupId> {
+        let expired = groups
+            .iter()
+            .take_while(|(since, _)| since.after(timeout) <= at);
+        expired
+            .map(|(_, id)| id)
+            .filter(|id| !self.is_in_flight(id))
+            .cloned()
+            .collect()
     }
 
     fn is_in_flight(&self, id: &GroupId) -> bool {
-        let in_flight = self.target_states.values().filter_map(|target_state| target_state.in_flight.as_ref());
-        in_flight.flat_map(|notification| &notification.groups).any(|notified| notified.group == *id)
+        let in_flight = self
+            .target_states
+            .values()
+            .filter_map(|target_state| target_state.in_flight.as_ref());
+        in_flight
+            .flat_map(|notification| &notification.groups)
+            .any(|notified| notified.group == *id)
     }
 
-    /// Gives up the notifications about the end of a group. Those about firing alerts are never given up.
+    /// Gives up the notifications about the end of a group. Those about firing alerts are never
+    /// given up.
     fn give_up(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let unsent = self.index.unsent.iter().filter(|(_, groups)| groups.contains(id));
+        let unsent = self
+            .index
+            .unsent
+            .iter()
+            .filter(|(_, groups)| groups.contains(id));
         let targets: Vec<TargetName> = unsent.map(|(target, _)| target.clone()).collect();
-        let reason = format!("it is resolved and could not be sent within {}", duration(context.policy.give_up_after));
+        let reason = format!(
+            "it is resolved and could not be sent within {}",
+            duration(context.policy.give_up_after)
+        );
         for target in targets {
             self.dead_letter(context, id, &target, &reason, false);
         }
     }
 
-    /// No webhook has mentioned an open group for days. It becomes stale, not resolved: only the sender resolves an alert.
+    /// No webhook has mentioned an open group for days. It becomes stale, not resolved: only the
+    /// sender resolves an alert.
     fn mark_stale(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let (at, policy) = (context.at, context.policy);
         self.update_group(policy, id, |group| {
             // Alertmanager sends nothing about it, but its API still has it.
-            if group.suppression.is_some_and(|suppression| suppression.lasts(at)) {
+            if group
+                .suppression
+                .is_some_and(|suppression| suppression.lasts(at))
+            {
                 group.last_webhook_at = at;
                 return;
             }
             let silence = duration(at.since(group.last_webhook_at));
             let reason = format!("no webhook has mentioned it for {silence}");
-            context.log.record(DecisionKind::Forgotten, reason).group(id).alerts([]);
+            context
+                .log
+                .record(DecisionKind::Forgotten, reason)
+                .group(id)
+                .alerts([]);
             (group.open, group.stale, group.closed_at) = (false, true, Some(at));
             group.record_state_change(at);
-            group.add_to_timeline(at, &format!("no news for {silence}"), policy.bounds.timeline);
+            group.add_to_timeline(
+                at,
+                &format!("no news for {silence}"),
+                policy.bounds.timeline,
+            );
         });
         self.update_inhibitions(context, id, u64::MAX);
     }
 
-    /// Gives up the notifications about a group for one target. Later changes are sent again. If it `is_edit`, or stands in
-    /// for one, a message with a sound that waits behind it is not given up.
+    /// Gives up the notifications about a group for one target. Later changes are sent again. If it
+    /// `is_edit`, or stands in for one, a message with a sound that waits behind it is not given
+    /// up.
     pub(super) fn dead_letter(
         &mut self,
         context: &mut Context<'_>,
@@ -109,9 +159,16 @@ impl State {
         is_edit: bool,
     ) {
         self.update_group(context.policy, id, |group| {
-            let sent_revision = group.delivery_state(target).map_or(0, |delivery| delivery.sent_revision);
+            let sent_revision = group
+                .delivery_state(target)
+                .map_or(0, |delivery| delivery.sent_revision);
             let alerts = group.unsent_alerts(sent_revision);
-            context.log.record(DecisionKind::DeadLetter, reason).group(id).target(target).alerts(alerts);
+            context
+                .log
+                .record(DecisionKind::DeadLetter, reason)
+                .group(id)
+                .target(target)
+                .alerts(alerts);
             let (revision, severity, open) = (group.revision, group.severity(), group.open);
             let is_unknown = group.unknown_since().is_some();
             let delivery = group.delivery_state_mut(target);
@@ -127,24 +184,45 @@ impl State {
         });
     }
 
-    /// The machine's clock was changed: all times in the state move with it, so that no timer becomes longer or shorter.
+    /// The machine's clock was changed: all times in the state move with it, so that no timer
+    /// becomes longer or shorter.
     pub(crate) fn clock_set(&mut self, context: &mut Context<'_>, by_ms: i64) {
         let direction = if by_ms < 0 { "back" } else { "forward" };
         let by = duration(Duration::from_millis(by_ms.unsigned_abs()));
-        context.log.record(DecisionKind::ClockSet, format!("the machine's clock was set {direction} by {by}"));
+        context.log.record(
+            DecisionKind::ClockSet,
+            format!("the machine's clock was set {direction} by {by}"),
+        );
         let shift = |at: &mut Timestamp| *at = at.shifted(by_ms);
         self.first_event_at.iter_mut().for_each(shift);
         shift(&mut self.started_at);
         for sender in self.senders.values_mut() {
             shift(&mut sender.last_webhook_at);
-            sender.watchdogs.iter_mut().chain(&mut sender.without_rules_since).for_each(shift);
-            sender.heartbeats.iter_mut().for_each(|heartbeat| heartbeat.shift(by_ms));
+            sender
+                .watchdogs
+                .iter_mut()
+                .chain(&mut sender.without_rules_since)
+                .for_each(shift);
+            sender
+                .heartbeats
+                .iter_mut()
+                .for_each(|heartbeat| heartbeat.shift(by_ms));
         }
-        self.outage.iter_mut().flat_map(|outage| [&mut outage.since, &mut outage.found_at]).for_each(shift);
+        self.outage
+            .iter_mut()
+            .flat_map(|outage| [&mut outage.since, &mut outage.found_at])
+            .for_each(shift);
         self.maintenance.values_mut().for_each(shift);
-        self.partner.orders.values_mut().for_each(|order| shift(&mut order.until));
-        self.target_states.values_mut().for_each(|target_state| target_state.shift(by_ms));
-        self.groups.values_mut().for_each(|group| group.shift(by_ms));
+        self.partner
+            .orders
+            .values_mut()
+            .for_each(|order| shift(&mut order.until));
+        self.target_states
+            .values_mut()
+            .for_each(|target_state| target_state.shift(by_ms));
+        self.groups
+            .values_mut()
+            .for_each(|group| group.shift(by_ms));
         self.rebuild_index(context.policy);
     }
 }
@@ -167,24 +245,56 @@ impl Group {
     /// Moves the times by the router's clock. Those by the sender's clock stay as they are.
     fn shift(&mut self, by_ms: i64) {
         let shift = |at: &mut Timestamp| *at = at.shifted(by_ms);
-        [&mut self.opened_at, &mut self.changed_at, &mut self.last_webhook_at].into_iter().for_each(shift);
-        let optional =
-            [&mut self.closed_at, &mut self.reminded_at, &mut self.maintenance_until, &mut self.acknowledged_at];
-        optional.into_iter().chain([&mut self.review_at]).flatten().for_each(shift);
-        self.refused.iter_mut().for_each(|refused| shift(&mut refused.retry_at));
-        self.timeline.iter_mut().for_each(|entry| shift(&mut entry.at));
+        [
+            &mut self.opened_at,
+            &mut self.changed_at,
+            &mut self.last_webhook_at,
+        ]
+        .into_iter()
+        .for_each(shift);
+        let optional = [
+            &mut self.closed_at,
+            &mut self.reminded_at,
+            &mut self.maintenance_until,
+            &mut self.acknowledged_at,
+        ];
+        optional
+            .into_iter()
+            .chain([&mut self.review_at])
+            .flatten()
+            .for_each(shift);
+        self.refused
+            .iter_mut()
+            .for_each(|refused| shift(&mut refused.retry_at));
+        self.timeline
+            .iter_mut()
+            .for_each(|entry| shift(&mut entry.at));
         for alert in &mut self.alerts {
             shift(&mut alert.received_at);
             shift(&mut alert.changed_at);
             alert.held_until.iter_mut().for_each(shift);
             alert.inhibition.shift(by_ms);
-            let doubt = alert.certainty.as_mut().and_then(|certainty| certainty.doubt.as_mut());
-            doubt.into_iter().for_each(|doubt| shift(&mut doubt.noticed_at));
-            let scraped = alert.certainty.as_mut().and_then(|certainty| certainty.scraped.as_mut());
-            scraped.into_iter().for_each(|scraped| shift(&mut scraped.since));
+            let doubt = alert
+                .certainty
+                .as_mut()
+                .and_then(|certainty| certainty.doubt.as_mut());
+            doubt
+                .into_iter()
+                .for_each(|doubt| shift(&mut doubt.noticed_at));
+            let scraped = alert
+                .certainty
+                .as_mut()
+                .and_then(|certainty| certainty.scraped.as_mut());
+            scraped
+                .into_iter()
+                .for_each(|scraped| shift(&mut scraped.since));
         }
         for delivery in self.delivery_states.values_mut() {
-            let times = [&mut delivery.sent_at, &mut delivery.aside_sent_at, &mut delivery.data_sent_at];
+            let times = [
+                &mut delivery.sent_at,
+                &mut delivery.aside_sent_at,
+                &mut delivery.data_sent_at,
+            ];
             times.into_iter().flatten().for_each(shift);
             shift(&mut delivery.failures.not_before);
             delivery.failures.last_failed_at.iter_mut().for_each(shift);

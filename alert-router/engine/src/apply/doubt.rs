@@ -1,4 +1,5 @@
-//! Raises and clears the doubt about alerts, ends those that the sender will not end, and records that for messages and the ledger.
+//! Raises and clears the doubt about alerts, ends those that the sender will not end, and records
+//! that for messages and the ledger.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -40,24 +41,47 @@ impl Doubts {
     }
 
     /// The fault was last seen at `since`.
-    pub(super) fn raise(&mut self, alert: &mut TrackedAlert, reason: Reason, since: Timestamp, at: Timestamp) {
+    pub(super) fn raise(
+        &mut self,
+        alert: &mut TrackedAlert,
+        reason: Reason,
+        since: Timestamp,
+        at: Timestamp,
+    ) {
         let known = alert.doubt();
         let same = known.filter(|known| known.reason == reason);
         let noticed_at = same.map_or(at, |known| known.noticed_at);
         let is_shown = known.is_some_and(|known| known.is_shown);
         // The time in a message stays, unless Prometheus knows better.
-        let since = known.filter(|_| reason != Reason::NoData).map_or(since, |known| known.since.max(since));
-        alert.certainty_mut().doubt = Some(Doubt { reason, since, noticed_at, is_shown });
+        let since = known
+            .filter(|_| reason != Reason::NoData)
+            .map_or(since, |known| known.since.max(since));
+        alert.certainty_mut().doubt = Some(Doubt {
+            reason,
+            since,
+            noticed_at,
+            is_shown,
+        });
         if same.is_none() {
             self.add(Step::Raised(reason), alert);
         }
     }
 
-    /// Alertmanager has dropped an alert at `ends_at`, and nothing says when Prometheus last saw its fault. `is_watched` says whether
-    /// that Prometheus has a Watchdog alert.
-    pub(super) fn lose(&mut self, alert: &mut TrackedAlert, ends_at: Timestamp, is_watched: bool, at: Timestamp) {
+    /// Alertmanager has dropped an alert at `ends_at`, and nothing says when Prometheus last saw
+    /// its fault. `is_watched` says whether that Prometheus has a Watchdog alert.
+    pub(super) fn lose(
+        &mut self,
+        alert: &mut TrackedAlert,
+        ends_at: Timestamp,
+        is_watched: bool,
+        at: Timestamp,
+    ) {
         if !alert.is_lost() {
-            let since = alert.doubt().map_or(last_sent(ends_at).max(alert.started_at()), |known| known.since);
+            let since = alert
+                .doubt()
+                .map_or(last_sent(ends_at).max(alert.started_at()), |known| {
+                    known.since
+                });
             self.raise(alert, Reason::Lost, since, at);
             let certainty = alert.certainty_mut();
             (certainty.dropped_at, certainty.is_unwatched) = (Some(ends_at), !is_watched);
@@ -69,16 +93,29 @@ impl Doubts {
         let is_away = matches!(answer, Scrape::Down | Scrape::Gone);
         let was_away = is_away || alert.scraped().is_some_and(|scraped| scraped.was_away);
         let certainty = alert.certainty_mut();
-        certainty.scraped = Some(Scraped { answer, since: at, was_away });
+        certainty.scraped = Some(Scraped {
+            answer,
+            since: at,
+            was_away,
+        });
         // The alert has not expired: its rule saw the fault until it ended.
-        if let Some(doubt) = certainty.doubt.as_mut().filter(|doubt| is_away && !doubt.is_shown) {
+        if let Some(doubt) = certainty
+            .doubt
+            .as_mut()
+            .filter(|doubt| is_away && !doubt.is_shown)
+        {
             doubt.since = doubt.since.max(certainty.dropped_at.unwrap_or_default());
         }
         self.add(Step::Scraped(answer.description()), alert);
     }
 
     /// Prometheus says that it has no data.
-    pub(super) fn no_data(&mut self, alert: &mut TrackedAlert, evidence: Evidence<'_>, at: Timestamp) {
+    pub(super) fn no_data(
+        &mut self,
+        alert: &mut TrackedAlert,
+        evidence: Evidence<'_>,
+        at: Timestamp,
+    ) {
         self.raise(alert, Reason::NoData, evidence.last_seen, at);
         if evidence.evaluated.since(evidence.last_seen) >= UNKNOWN_AFTER {
             self.show(alert);
@@ -88,7 +125,10 @@ impl Doubts {
     /// An alert in doubt becomes unknown.
     pub(super) fn show(&mut self, alert: &mut TrackedAlert) {
         if let Some(doubt) = alert.doubt().filter(|doubt| !doubt.is_shown) {
-            alert.certainty_mut().doubt = Some(Doubt { is_shown: true, ..doubt });
+            alert.certainty_mut().doubt = Some(Doubt {
+                is_shown: true,
+                ..doubt
+            });
             self.add(Step::Shown, alert);
         }
     }
@@ -99,12 +139,23 @@ impl Doubts {
             let certainty = alert.certainty_mut();
             (certainty.doubt, certainty.dropped_at) = (None, None);
             (certainty.scraped, certainty.reported_by) = (None, Vec::new());
-            self.add(Step::Cleared { was_shown: doubt.is_shown }, alert);
+            self.add(
+                Step::Cleared {
+                    was_shown: doubt.is_shown,
+                },
+                alert,
+            );
         }
     }
 
     /// Ends an alert without a webhook. `why` is for the ledger.
-    pub(super) fn end(&mut self, alert: &mut TrackedAlert, end: (Ending, Timestamp), why: &'static str, at: Timestamp) {
+    pub(super) fn end(
+        &mut self,
+        alert: &mut TrackedAlert,
+        end: (Ending, Timestamp),
+        why: &'static str,
+        at: Timestamp,
+    ) {
         let (ending, ended_at) = end;
         alert.resolve(at, ended_at);
         alert.certainty_mut().ending = ending;
@@ -113,7 +164,10 @@ impl Doubts {
 
     /// The alerts that were ended.
     pub(super) fn ended(&self) -> impl Iterator<Item = &AlertKey> {
-        self.steps.iter().filter(|(step, _)| matches!(step, Step::Ended(..))).flat_map(|(_, keys)| keys)
+        self.steps
+            .iter()
+            .filter(|(step, _)| matches!(step, Step::Ended(..)))
+            .flat_map(|(_, keys)| keys)
     }
 
     /// Whether nothing happened.
@@ -126,9 +180,19 @@ impl Doubts {
         let mut is_visible = false;
         for (step, keys) in &self.steps {
             let (kind, reason) = step.decision();
-            context.log.record(kind, reason).group(id).alerts(keys.iter().cloned());
+            context
+                .log
+                .record(kind, reason)
+                .group(id)
+                .alerts(keys.iter().cloned());
             if let Some(suffix) = step.suffix() {
-                add_to_timeline(group, keys, &suffix, context.at, context.policy.bounds.timeline);
+                add_to_timeline(
+                    group,
+                    keys,
+                    &suffix,
+                    context.at,
+                    context.policy.bounds.timeline,
+                );
                 is_visible = true;
             }
         }
@@ -141,14 +205,24 @@ impl Doubts {
 impl Step {
     const fn decision(self) -> (DecisionKind, &'static str) {
         match self {
-            Self::Raised(Reason::NoData) => (DecisionKind::NoData, "Prometheus sees neither the fault nor health"),
-            Self::Raised(Reason::Lost) => {
-                (DecisionKind::NoData, "Alertmanager no longer has it, but Prometheus may only have stopped sending it")
-            }
+            Self::Raised(Reason::NoData) => (
+                DecisionKind::NoData,
+                "Prometheus sees neither the fault nor health",
+            ),
+            Self::Raised(Reason::Lost) => (
+                DecisionKind::NoData,
+                "Alertmanager no longer has it, but Prometheus may only have stopped sending it",
+            ),
             Self::Raised(Reason::SenderSilent) => (DecisionKind::NoData, "its sender is silent"),
             Self::Scraped(answer) => (DecisionKind::KeptOpen, answer),
-            Self::Shown => (DecisionKind::NoData, "that has lasted for minutes, and messages now say so"),
-            Self::Cleared { .. } => (DecisionKind::DataBack, "it is reported again, and the episode goes on"),
+            Self::Shown => (
+                DecisionKind::NoData,
+                "that has lasted for minutes, and messages now say so",
+            ),
+            Self::Cleared { .. } => (
+                DecisionKind::DataBack,
+                "it is reported again, and the episode goes on",
+            ),
             Self::Ended(_, why) => (DecisionKind::Resolved, why),
         }
     }
@@ -170,16 +244,26 @@ impl Group {
     pub(super) fn close(&mut self, context: &mut Context<'_>, id: &GroupId) {
         (self.open, self.stale, self.closed_at) = (false, false, Some(context.at));
         let at = self.ended_at().unwrap_or(context.at);
-        self.end = context.policy.is_pair().then(|| End { ending: self.ending(), at });
+        self.end = context.policy.is_pair().then(|| End {
+            ending: self.ending(),
+            at,
+        });
         let not_recovered = match self.ending() {
             Ending::Recovered => None,
             Ending::Removed => Some((DecisionKind::Removed, "what an alert was about is gone")),
-            Ending::NoLongerReported => Some((DecisionKind::NoLongerReported, "no data has shown that it is healthy")),
+            Ending::NoLongerReported => Some((
+                DecisionKind::NoLongerReported,
+                "no data has shown that it is healthy",
+            )),
         };
         if let Some((kind, reason)) = not_recovered {
             context.log.record(kind, reason).group(id).alerts([]);
         }
-        context.log.record(DecisionKind::Closed, "every alert of the group has ended").group(id).alerts([]);
+        context
+            .log
+            .record(DecisionKind::Closed, "every alert of the group has ended")
+            .group(id)
+            .alerts([]);
     }
 
     /// Records that the group as a whole has become unknown, or is no longer.
@@ -189,9 +273,15 @@ impl Group {
             return;
         }
         let (kind, reason) = if is_unknown {
-            (DecisionKind::Unknown, "there is no fresh data about its alerts")
+            (
+                DecisionKind::Unknown,
+                "there is no fresh data about its alerts",
+            )
         } else {
-            (DecisionKind::KnownAgain, "there is fresh data about its alerts")
+            (
+                DecisionKind::KnownAgain,
+                "there is fresh data about its alerts",
+            )
         };
         context.log.record(kind, reason).group(id).alerts([]);
     }

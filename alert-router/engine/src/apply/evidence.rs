@@ -1,7 +1,9 @@
-//! Reads the alerts of a webhook in the light of their evidence and of the sender's Watchdog alerts, before they are merged.
+//! Reads the alerts of a webhook in the light of their evidence and of the sender's Watchdog
+//! alerts, before they are merged.
 //!
-//! Alertmanager reports an alert as resolved if its rule ended it, but also if Prometheus has not sent it for four minutes. And after a
-//! restart the same fault has a new start. Neither is news: the alert goes on.
+//! Alertmanager reports an alert as resolved if its rule ended it, but also if Prometheus has not
+//! sent it for four minutes. And after a restart the same fault has a new start. Neither is news:
+//! the alert goes on.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -55,9 +57,17 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(state: &'a State, id: &GroupId, heartbeats: &'a Heartbeats, at: Timestamp) -> Self {
+    pub(super) fn new(
+        state: &'a State,
+        id: &GroupId,
+        heartbeats: &'a Heartbeats,
+        at: Timestamp,
+    ) -> Self {
         let group = state.groups.get(id);
-        let firing = group.into_iter().flat_map(Group::firing).map(|alert| (alert.key.fingerprint.as_str(), alert));
+        let firing = group
+            .into_iter()
+            .flat_map(Group::firing)
+            .map(|alert| (alert.key.fingerprint.as_str(), alert));
         let asks_prometheus = state.asks_prometheus && group.is_some_and(|group| !group.is_own());
         Self {
             firing: firing.collect(),
@@ -69,13 +79,22 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads an alert; `None` if it is known to be over.
-    pub(super) fn read<'w>(&self, sent: &'w Alert, ended: Option<&EndedAlerts>) -> Option<Reading<'w>> {
+    pub(super) fn read<'w>(
+        &self,
+        sent: &'w Alert,
+        ended: Option<&EndedAlerts>,
+    ) -> Option<Reading<'w>> {
         let Some(known) = self.firing.get(sent.fingerprint.as_str()) else {
             let is_over = ended.is_some_and(|ended| ended.is_over(sent));
             // After a restart a rule may fire once more, only to say that the alert is over.
-            let is_healthy = Evidence::of(sent).is_some_and(|evidence| evidence.finding == Finding::Healthy);
-            let follows_end = self.heartbeats.are_shared && ended.is_some_and(|ended| ended.is_within_lookback(sent));
-            return (!is_over && !is_healthy).then(|| Reading { follows_end, ..self.read_new(sent) });
+            let is_healthy =
+                Evidence::of(sent).is_some_and(|evidence| evidence.finding == Finding::Healthy);
+            let follows_end = self.heartbeats.are_shared
+                && ended.is_some_and(|ended| ended.is_within_lookback(sent));
+            return (!is_over && !is_healthy).then(|| Reading {
+                follows_end,
+                ..self.read_new(sent)
+            });
         };
         let verdict = match Evidence::of(sent) {
             Some(evidence) => self.by_evidence(sent, evidence, Some(known)),
@@ -87,9 +106,16 @@ impl<'a> Reader<'a> {
         }
         if matches!(verdict, Verdict::Lost | Verdict::Outdated) {
             let (status, starts_at) = (Status::Firing, known.key.starts_at);
-            *merged.to_mut() = Alert { status, starts_at, ends_at: None, annotations: Labels::new(), ..sent.clone() };
+            *merged.to_mut() = Alert {
+                status,
+                starts_at,
+                ends_at: None,
+                annotations: Labels::new(),
+                ..sent.clone()
+            };
         }
-        if let Some(evidence) = Evidence::of(sent).filter(|evidence| evidence.finding == Finding::Healthy)
+        if let Some(evidence) =
+            Evidence::of(sent).filter(|evidence| evidence.finding == Finding::Healthy)
             && verdict != Verdict::Outdated
         {
             let merged = merged.to_mut();
@@ -108,35 +134,64 @@ impl<'a> Reader<'a> {
     /// An alert that expired before it was received has not ended either.
     fn read_new<'w>(&self, sent: &'w Alert) -> Reading<'w> {
         let verdict = match (Evidence::of(sent), sent.status) {
-            (_, Status::Resolved) if sent.starts_at < self.first_event_at => Verdict::Ended(Ending::Recovered),
+            (_, Status::Resolved) if sent.starts_at < self.first_event_at => {
+                Verdict::Ended(Ending::Recovered)
+            }
             (Some(evidence), _) => self.by_evidence(sent, evidence, None),
             (None, Status::Firing) => Verdict::Fires,
             (None, Status::Resolved) => Verdict::Ended(Ending::Recovered),
         };
         let merged = match verdict {
-            Verdict::Lost => Cow::Owned(Alert { status: Status::Firing, ends_at: None, ..sent.clone() }),
+            Verdict::Lost => Cow::Owned(Alert {
+                status: Status::Firing,
+                ends_at: None,
+                ..sent.clone()
+            }),
             _ => Cow::Borrowed(sent),
         };
-        Reading { merged, sent, verdict, is_watched: true, replica_id: self.replica_id(sent), follows_end: false }
+        Reading {
+            merged,
+            sent,
+            verdict,
+            is_watched: true,
+            replica_id: self.replica_id(sent),
+            follows_end: false,
+        }
     }
 
-    /// One id is one alert, whatever labels a replica has added to the target. Another cluster or site may have the same id.
+    /// One id is one alert, whatever labels a replica has added to the target. Another cluster or
+    /// site may have the same id.
     fn replica_id(&self, sent: &Alert) -> Option<u64> {
         let id = Evidence::of(sent)?.id;
-        let external = sent.labels.iter().filter(|(name, _)| *name == "cluster" || self.heartbeats.is_external(name));
-        Some(hash_number(external.flat_map(|(name, value)| [name.as_str(), value.as_str()]).chain([id])))
+        let external = sent
+            .labels
+            .iter()
+            .filter(|(name, _)| *name == "cluster" || self.heartbeats.is_external(name));
+        Some(hash_number(
+            external
+                .flat_map(|(name, value)| [name.as_str(), value.as_str()])
+                .chain([id]),
+        ))
     }
 
-    fn by_evidence(&self, sent: &Alert, evidence: Evidence<'_>, known: Option<&TrackedAlert>) -> Verdict {
+    fn by_evidence(
+        &self,
+        sent: &Alert,
+        evidence: Evidence<'_>,
+        known: Option<&TrackedAlert>,
+    ) -> Verdict {
         let newest = known.map(TrackedAlert::evaluated).unwrap_or_default();
         let ends_at = sent.ends_at.unwrap_or(self.at);
         if sent.status == Status::Resolved && evidence.is_ended_by_rule(ends_at) {
-            let is_other_firing = known.is_some_and(|known| known.senders_start() != sent.starts_at);
+            let is_other_firing =
+                known.is_some_and(|known| known.senders_start() != sent.starts_at);
             return match evidence.finding {
                 _ if is_other_firing && is_outdated(ends_at, newest) => Verdict::Outdated,
                 Finding::Removed => Verdict::Ended(Ending::Removed),
                 Finding::Expired => Verdict::Ended(Ending::NoLongerReported),
-                Finding::Fault | Finding::NoData | Finding::Healthy => Verdict::Ended(Ending::Recovered),
+                Finding::Fault | Finding::NoData | Finding::Healthy => {
+                    Verdict::Ended(Ending::Recovered)
+                }
             };
         }
         match sent.status {
@@ -144,36 +199,52 @@ impl<'a> Reader<'a> {
             _ if evidence.finding == Finding::Healthy => Verdict::Ended(Ending::Recovered),
             Status::Resolved => Verdict::Lost,
             // A second Alertmanager, in which it has not expired yet.
-            Status::Firing if evidence.evaluated == newest && known.is_some_and(TrackedAlert::is_lost) => {
+            Status::Firing
+                if evidence.evaluated == newest && known.is_some_and(TrackedAlert::is_lost) =>
+            {
                 Verdict::Outdated
             }
             Status::Firing => Verdict::Fires,
         }
     }
 
-    /// The end of an alert without evidence waits for the Watchdog alert, which would expire at about the same time, and for the state of its
-    /// scrape target.
+    /// The end of an alert without evidence waits for the Watchdog alert, which would expire at
+    /// about the same time, and for the state of its scrape target.
     fn by_heartbeat(&self, sent: &Alert, known: &TrackedAlert) -> Verdict {
-        let can_be_checked = self.heartbeats.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
+        let can_be_checked =
+            self.heartbeats.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
         match sent.status {
             Status::Firing => Verdict::Fires,
             Status::Resolved if !can_be_checked => Verdict::Ended(Ending::Recovered),
-            Status::Resolved if sent.ends_at.unwrap_or(self.at) < known.senders_start() => Verdict::Outdated,
+            Status::Resolved if sent.ends_at.unwrap_or(self.at) < known.senders_start() => {
+                Verdict::Outdated
+            }
             Status::Resolved => Verdict::Lost,
         }
     }
 
-    /// Whether an alert with another start is the known firing. Without evidence, its end may have been missed while it was silenced.
+    /// Whether an alert with another start is the known firing. Without evidence, its end may have
+    /// been missed while it was silenced.
     fn is_same_firing(&self, sent: &Alert, known: &TrackedAlert) -> bool {
-        let is_disturbed = || self.heartbeats.watch(known) && self.heartbeats.steady(known, self.at).next().is_none();
-        let began_with =
-            |back_at: Timestamp| back_at > known.senders_start() && sent.starts_at.since(back_at) < LONGEST_FOR;
-        let has_restarted = || self.heartbeats.running(known).filter_map(|heartbeat| heartbeat.back_at).any(began_with);
+        let is_disturbed = || {
+            self.heartbeats.watch(known) && self.heartbeats.steady(known, self.at).next().is_none()
+        };
+        let began_with = |back_at: Timestamp| {
+            back_at > known.senders_start() && sent.starts_at.since(back_at) < LONGEST_FOR
+        };
+        let has_restarted = || {
+            self.heartbeats
+                .running(known)
+                .filter_map(|heartbeat| heartbeat.back_at)
+                .any(began_with)
+        };
         let is_later = sent.starts_at > known.key.starts_at;
-        let is_of_other = self.heartbeats.are_shared && sent.starts_at.since(known.key.starts_at) < TWO_STARTS;
+        let is_of_other =
+            self.heartbeats.are_shared && sent.starts_at.since(known.key.starts_at) < TWO_STARTS;
         Evidence::of(sent).is_some()
             || sent.starts_at == known.senders_start()
-            || (is_later && (is_of_other || known.doubt().is_some() || is_disturbed() || has_restarted()))
+            || (is_later
+                && (is_of_other || known.doubt().is_some() || is_disturbed() || has_restarted()))
     }
 }
 
@@ -181,13 +252,18 @@ impl Reading<'_> {
     /// Stores in the merged alert how sure its state is.
     pub(super) fn record(&self, alert: &mut TrackedAlert, doubts: &mut Doubts, at: Timestamp) {
         let evidence = Evidence::of(self.sent);
-        let is_superseded = evidence.is_some_and(|evidence| is_outdated(evidence.evaluated, alert.newest_evidence()));
+        let is_superseded = evidence
+            .is_some_and(|evidence| is_outdated(evidence.evaluated, alert.newest_evidence()));
         match (self.verdict, evidence) {
             (Verdict::Outdated, _) => return,
             (Verdict::Ended(Ending::Recovered), _) => {}
             (Verdict::Ended(ending), _) => alert.certainty_mut().ending = ending,
-            (Verdict::Lost, Some(evidence)) => doubts.raise(alert, Reason::Lost, evidence.last_seen, at),
-            (Verdict::Lost, None) => doubts.lose(alert, self.sent.ends_at.unwrap_or(at), self.is_watched, at),
+            (Verdict::Lost, Some(evidence)) => {
+                doubts.raise(alert, Reason::Lost, evidence.last_seen, at)
+            }
+            (Verdict::Lost, None) => {
+                doubts.lose(alert, self.sent.ends_at.unwrap_or(at), self.is_watched, at)
+            }
             (Verdict::Fires, Some(_)) if is_superseded && !alert.is_lost() => {}
             (Verdict::Fires, Some(evidence)) if evidence.finding != Finding::Fault => {
                 doubts.no_data(alert, evidence, at)
@@ -200,7 +276,8 @@ impl Reading<'_> {
         match evidence {
             Some(evidence) => {
                 let certainty = alert.certainty_mut();
-                (certainty.id, certainty.evaluated) = (Some(evidence.id.into()), evidence.evaluated);
+                (certainty.id, certainty.evaluated) =
+                    (Some(evidence.id.into()), evidence.evaluated);
                 certainty.replica_id = self.replica_id;
                 certainty.follows_end |= self.follows_end;
             }

@@ -35,7 +35,8 @@ enum Changed {
 }
 
 impl Format1Event {
-    /// Whether events of format 1 may follow this checkpoint. They end before the first [`Event::Configured`].
+    /// Whether events of format 1 may follow this checkpoint. They end before the first
+    /// [`Event::Configured`].
     pub fn may_follow(checkpoint: &[u8]) -> bool {
         format_1::is_checkpoint(checkpoint)
     }
@@ -43,9 +44,9 @@ impl Format1Event {
     /// Reads the JSON of an event; `None` if it is damaged.
     pub fn read(json: &[u8]) -> Option<Self> {
         Some(match serde_json::from_slice(json) {
-            Ok(Changed::Started { send }) => {
-                Self::Current(Event::Started { notification: format_1::notification(send).ok()? })
-            }
+            Ok(Changed::Started { send }) => Self::Current(Event::Started {
+                notification: format_1::notification(send).ok()?,
+            }),
             Ok(Changed::Silent { source, since }) => Self::Silent { source, since },
             // The sender's webhook ends the alert.
             Ok(Changed::SenderBack {}) => Self::Current(Event::Clock),
@@ -56,22 +57,40 @@ impl Format1Event {
 
 impl State {
     /// Applies an event of format 1.
-    pub(crate) fn apply_format_1(&mut self, policy: &Policy, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
+    pub(crate) fn apply_format_1(
+        &mut self,
+        policy: &Policy,
+        at: Timestamp,
+        event: &Format1Event,
+    ) -> Vec<Decision> {
         // That format has no event for a new target.
         for target in policy.targets.keys() {
-            self.target_states.entry(target.clone()).or_insert_with(|| TargetState::new(at));
+            self.target_states
+                .entry(target.clone())
+                .or_insert_with(|| TargetState::new(at));
         }
         match event {
             Format1Event::Current(Event::Started { notification }) => {
                 let mut notification = notification.clone();
                 self.align(policy, &mut notification);
-                apply(self, policy, &Commands::default(), at, &Event::Started { notification })
+                apply(
+                    self,
+                    policy,
+                    &Commands::default(),
+                    at,
+                    &Event::Started { notification },
+                )
             }
             Format1Event::Current(event) => apply(self, policy, &Commands::default(), at, event),
             Format1Event::Silent { source, since } => {
                 let mut log = DecisionLog::default();
                 self.report_silent_sender(
-                    &mut Context { at, policy, commands: &Commands::default(), log: &mut log },
+                    &mut Context {
+                        at,
+                        policy,
+                        commands: &Commands::default(),
+                        log: &mut log,
+                    },
                     source,
                     *since,
                 );
@@ -80,12 +99,16 @@ impl State {
         }
     }
 
-    /// Makes a notification refer to the groups as this engine has replayed them. It has other ids for its own alerts, and continues
-    /// the episode of a flapping alert.
+    /// Makes a notification refer to the groups as this engine has replayed them. It has other ids
+    /// for its own alerts, and continues the episode of a flapping alert.
     fn align(&mut self, policy: &Policy, notification: &mut Notification) {
         for notified in &mut notification.groups {
             if !self.groups.contains_key(&notified.group) {
-                let ids = self.groups.values().filter_map(format_1::own_ids).find(|(old, _)| *old == notified.group);
+                let ids = self
+                    .groups
+                    .values()
+                    .filter_map(format_1::own_ids)
+                    .find(|(old, _)| *old == notified.group);
                 if let Some((old, current)) = ids
                     && let Some(group) = self.take_out(&current)
                 {

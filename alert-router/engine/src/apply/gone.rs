@@ -10,16 +10,24 @@ use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
 impl State {
-    /// These alerts are lost. If no evidence, Watchdog alert or scrape target can say more, they have ended, and the webhooks are processed that
-    /// the sender should have sent.
+    /// These alerts are lost. If no evidence, Watchdog alert or scrape target can say more, they
+    /// have ended, and the webhooks are processed that the sender should have sent.
     pub(super) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
         let gone: BTreeSet<&AlertKey> = gone.iter().collect();
-        let (at, heartbeats, knows_unknown) = (context.at, self.heartbeats(context, source), self.knows_unknown);
+        let (at, heartbeats, knows_unknown) = (
+            context.at,
+            self.heartbeats(context, source),
+            self.knows_unknown,
+        );
         let asks_prometheus = self.asks_prometheus;
         let can_be_checked = |alert: &TrackedAlert| {
-            alert.evidence_id().is_some() || heartbeats.watch(alert) || (asks_prometheus && alert.depends_on_scrape())
+            alert.evidence_id().is_some()
+                || heartbeats.watch(alert)
+                || (asks_prometheus && alert.depends_on_scrape())
         };
-        let is_lost = |alert: &TrackedAlert| knows_unknown && gone.contains(&alert.key) && can_be_checked(alert);
+        let is_lost = |alert: &TrackedAlert| {
+            knows_unknown && gone.contains(&alert.key) && can_be_checked(alert)
+        };
         let ids = self.groups_with(source, is_lost);
         self.judge(context, &ids, |alert, doubts| {
             if is_lost(alert) {
@@ -27,19 +35,39 @@ impl State {
             }
         });
         let is_gone = |alert: &TrackedAlert| gone.contains(&alert.key) && !is_lost(alert);
-        let is_affected = |group: &Group| group.open && group.source == source && group.firing().any(is_gone);
+        let is_affected =
+            |group: &Group| group.open && group.source == source && group.firing().any(is_gone);
         let affected = self.groups.iter().filter(|(_, group)| is_affected(group));
-        let affected: Vec<(GroupId, Webhook)> =
-            affected.map(|(id, group)| (id.clone(), group.webhook_with_end(is_gone))).collect();
+        let affected: Vec<(GroupId, Webhook)> = affected
+            .map(|(id, group)| (id.clone(), group.webhook_with_end(is_gone)))
+            .collect();
         for (id, webhook) in affected {
-            let Some(delivery) = self.groups.get(&id).map(|group| group.delivery.clone()) else { continue };
-            let received = ReceivedWebhook { source, delivery: &delivery, webhook: &webhook, is_inferred: true };
-            self.update_alerts(context, &received, &webhook.alerts.iter().collect::<Vec<_>>(), &[], &id);
+            let Some(delivery) = self.groups.get(&id).map(|group| group.delivery.clone()) else {
+                continue;
+            };
+            let received = ReceivedWebhook {
+                source,
+                delivery: &delivery,
+                webhook: &webhook,
+                is_inferred: true,
+            };
+            self.update_alerts(
+                context,
+                &received,
+                &webhook.alerts.iter().collect::<Vec<_>>(),
+                &[],
+                &id,
+            );
         }
     }
 
     /// These alerts are not lost.
-    pub(super) fn record_listed(&mut self, context: &mut Context<'_>, source: &str, listed: &[AlertKey]) {
+    pub(super) fn record_listed(
+        &mut self,
+        context: &mut Context<'_>,
+        source: &str,
+        listed: &[AlertKey],
+    ) {
         let listed: BTreeSet<&AlertKey> = listed.iter().collect();
         let is_found = |alert: &TrackedAlert| listed.contains(&alert.key);
         let ids = self.groups_with(source, is_found);
@@ -52,9 +80,19 @@ impl State {
     }
 
     /// Applies the evidence of a Watchdog alert that no webhook has brought.
-    pub(super) fn read_listed_watchdog(&mut self, context: &mut Context<'_>, source: &str, watchdog: &Alert) {
+    pub(super) fn read_listed_watchdog(
+        &mut self,
+        context: &mut Context<'_>,
+        source: &str,
+        watchdog: &Alert,
+    ) {
         if let Some(report) = Report::of(watchdog) {
-            self.apply_report(context, source, &Heartbeat::new(watchdog, Some(&report), context.at), Some(&report));
+            self.apply_report(
+                context,
+                source,
+                &Heartbeat::new(watchdog, Some(&report), context.at),
+                Some(&report),
+            );
         }
     }
 }
@@ -63,7 +101,11 @@ impl Group {
     /// The webhook that reports the group as it is, but with the end of some alerts.
     fn webhook_with_end(&self, has_ended: impl Fn(&TrackedAlert) -> bool) -> Webhook {
         let alert = |alert: &TrackedAlert| Alert {
-            status: if has_ended(alert) { Status::Resolved } else { Status::Firing },
+            status: if has_ended(alert) {
+                Status::Resolved
+            } else {
+                Status::Firing
+            },
             labels: alert.labels.to_labels(),
             annotations: alert.annotations.to_labels(),
             starts_at: alert.key.starts_at,

@@ -29,7 +29,10 @@ pub(super) struct GroupUpdate<'a, 'c> {
 
 impl GroupUpdate<'_, '_> {
     pub(super) fn run(mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) {
-        let mut changes = Changes { opened: self.open_if_firing(group, alerts, is_finished), ..Changes::default() };
+        let mut changes = Changes {
+            opened: self.open_if_firing(group, alerts, is_finished),
+            ..Changes::default()
+        };
         self.merge(group, alerts, &mut changes);
         let doubts = self.record_readings(group);
         group.link_successors(self.context.at);
@@ -40,43 +43,61 @@ impl GroupUpdate<'_, '_> {
         doubts.record(self.context, self.id, group);
         self.update_details(group, &changes);
         retry_at_once_if_critical(group);
-        group.add_targets(alerts.iter().map(|alert| &alert.labels), self.context.policy);
+        group.add_targets(
+            alerts.iter().map(|alert| &alert.labels),
+            self.context.policy,
+        );
         if group.delivery_states.is_empty() {
-            let decision = self.context.log.record(DecisionKind::Unrouted, "no route leads to a target").group(self.id);
+            let decision = self
+                .context
+                .log
+                .record(DecisionKind::Unrouted, "no route leads to a target")
+                .group(self.id);
             decision.alerts(merge::keys(alerts.iter().copied()));
         }
         self.close_if_resolved(group, &changes);
         self.log_changes(group, changes, &doubts);
         group.record_unknown(self.context, self.id);
-        group.remind_if_due(self.context, self.id, &self.received.webhook.notification_reason);
+        group.remind_if_due(
+            self.context,
+            self.id,
+            &self.received.webhook.notification_reason,
+        );
     }
 
     fn effect(&self, group: &Group, lookup: &Lookup, alert: &Alert) -> Effect {
         merge::effect(group, lookup, alert, self.first_event_at, self.context.at)
     }
 
-    /// Opens a closed group if an alert fires that did not fire before, or if the group is stale and an alert still fires. Returns
-    /// whether a new episode begins.
+    /// Opens a closed group if an alert fires that did not fire before, or if the group is stale
+    /// and an alert still fires. Returns whether a new episode begins.
     fn open_if_firing(&mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) -> bool {
         if group.open {
             return false;
         }
         let lookup = Lookup::new(group);
-        let new: Vec<&&Alert> = alerts.iter().filter(|alert| self.effect(group, &lookup, alert).begins()).collect();
+        let new: Vec<&&Alert> = alerts
+            .iter()
+            .filter(|alert| self.effect(group, &lookup, alert).begins())
+            .collect();
         let still_fires = group.stale && alerts.iter().any(|alert| alert.status == Status::Firing);
         if new.is_empty() && !still_fires {
             return false;
         }
         // Late copies and flapping continue the last episode, so that its message is edited.
         let history = &lookup.history;
-        let is_held =
-            |alert: &&&Alert| history.held_until(&alert_key(alert), group.closed_at, self.context.at).is_some();
+        let is_held = |alert: &&&Alert| {
+            history
+                .held_until(&alert_key(alert), group.closed_at, self.context.at)
+                .is_some()
+        };
         let all_held = !group.stale && new.iter().all(is_held);
         (group.open, group.stale) = (true, false);
         // An episode also continues if a target was not sent all of it.
         if group.episode > 0 && (!is_finished || all_held) {
             group.reopened_revision = group.revision + 1;
-            // A finished group has forgotten its alerts, and the one that returns may not be the one that the subject names.
+            // A finished group has forgotten its alerts, and the one that returns may not be the
+            // one that the subject names.
             if group.alerts.is_empty() {
                 group.subject.clear();
             }
@@ -117,7 +138,8 @@ impl GroupUpdate<'_, '_> {
             merge.apply(group, effect, alert);
             let change = match effect {
                 Effect::Known(index) => {
-                    changes.texts |= alert.status == Status::Firing && group.alerts[index].update(alert);
+                    changes.texts |=
+                        alert.status == Status::Firing && group.alerts[index].update(alert);
                     continue;
                 }
                 Effect::New if alert.status == Status::Firing && !fired_before => Change::Fired,
@@ -135,11 +157,15 @@ impl GroupUpdate<'_, '_> {
 
     /// Stores how sure the state of each merged alert is.
     fn record_readings(&self, group: &mut Group) -> Doubts {
-        let readings: BTreeMap<AlertKey, &Reading<'_>> =
-            self.readings.iter().map(|reading| (alert_key(&reading.merged), reading)).collect();
+        let readings: BTreeMap<AlertKey, &Reading<'_>> = self
+            .readings
+            .iter()
+            .map(|reading| (alert_key(&reading.merged), reading))
+            .collect();
         let mut doubts = Doubts::default();
         for alert in &mut group.alerts {
-            let is_merged = |reading: &&&Reading<'_>| (reading.merged.status == Status::Firing) == alert.firing;
+            let is_merged =
+                |reading: &&&Reading<'_>| (reading.merged.status == Status::Firing) == alert.firing;
             if let Some(reading) = readings.get(&alert.key).filter(is_merged) {
                 reading.record(alert, &mut doubts, self.context.at);
             }
@@ -156,10 +182,19 @@ impl GroupUpdate<'_, '_> {
         (group.truncated_alerts, group.dropped_alerts) = missing;
         merge::mark_absent(group, webhook);
         // Alertmanager sends no alert that is silenced.
-        let is_sent = !self.received.is_inferred && webhook.alerts.iter().any(|alert| alert.status == Status::Firing);
+        let is_sent = !self.received.is_inferred
+            && webhook
+                .alerts
+                .iter()
+                .any(|alert| alert.status == Status::Firing);
         let is_sent_again = is_sent && group.suppression.take().is_some();
-        // A group that a dropped alert has opened again counts as changed once, not with every webhook.
-        if changes.alert_state() || changes.opened || is_sent_again || group.reopened_revision > group.revision {
+        // A group that a dropped alert has opened again counts as changed once, not with every
+        // webhook.
+        if changes.alert_state()
+            || changes.opened
+            || is_sent_again
+            || group.reopened_revision > group.revision
+        {
             group.record_state_change(at);
             changes.add_to_timeline(group, at, self.context.policy.bounds.timeline);
         } else if counts_changed || changes.texts {
@@ -170,7 +205,12 @@ impl GroupUpdate<'_, '_> {
     /// Updates what does not depend on single alerts: subject, sender, labels.
     fn update_details(&self, group: &mut Group, changes: &Changes) {
         let webhook = self.received.webhook;
-        let severity = group.alerts.iter().map(|alert| alert.severity).max().unwrap_or_default();
+        let severity = group
+            .alerts
+            .iter()
+            .map(|alert| alert.severity)
+            .max()
+            .unwrap_or_default();
         group.peak_severity = group.peak_severity.max(severity);
         if group.subject.is_empty() {
             group.subject = describe::subject(group);
@@ -195,18 +235,25 @@ impl GroupUpdate<'_, '_> {
         }
         let firing = group.firing().count();
         if firing == 0 && group.truncated_alerts == 0 && !changes.dropped_firing {
-            // The end counts as a change even if no alert changed, because the last webhook may have been truncated.
+            // The end counts as a change even if no alert changed, because the last webhook may
+            // have been truncated.
             if !changes.alert_state() {
                 group.record_state_change(self.context.at);
             }
             group.close(self.context, self.id);
-        } else if self.received.webhook.status == Status::Resolved && !group.firing().any(TrackedAlert::is_lost) {
+        } else if self.received.webhook.status == Status::Resolved
+            && !group.firing().any(TrackedAlert::is_lost)
+        {
             let but = match group.truncated_alerts {
                 0 => format!("the end of {firing} alerts was never received"),
                 truncated => format!("the webhook leaves {truncated} alerts out"),
             };
             let reason = format!("the sender reports the group as resolved, but {but}");
-            self.context.log.record(DecisionKind::KeptOpen, reason).group(self.id).alerts([]);
+            self.context
+                .log
+                .record(DecisionKind::KeptOpen, reason)
+                .group(self.id)
+                .alerts([]);
         }
     }
 
@@ -214,26 +261,42 @@ impl GroupUpdate<'_, '_> {
         let log = &mut self.context.log;
         if changes.opened {
             let reason = format!("episode {} begins: {}", group.episode, group.subject);
-            log.record(DecisionKind::Opened, reason).group(self.id).alerts([]);
+            log.record(DecisionKind::Opened, reason)
+                .group(self.id)
+                .alerts([]);
         }
         if changes.alerts.is_empty() && doubts.is_empty() {
-            let reason = if changes.texts { "only annotations or values changed" } else { "nothing changed" };
-            log.record(DecisionKind::Duplicate, reason).group(self.id).alerts([]);
+            let reason = if changes.texts {
+                "only annotations or values changed"
+            } else {
+                "nothing changed"
+            };
+            log.record(DecisionKind::Duplicate, reason)
+                .group(self.id)
+                .alerts([]);
         }
         for (change, keys) in changes.alerts {
             let (kind, reason) = change.decision();
             // The history takes the severity of an episode from here.
             let is_start = matches!(kind, DecisionKind::Fired | DecisionKind::Refired);
-            let severity = if is_start { format!(" ({})", group.severity().as_str()) } else { String::new() };
-            log.record(kind, format!("{reason}{severity}")).group(self.id).alerts(keys);
+            let severity = if is_start {
+                format!(" ({})", group.severity().as_str())
+            } else {
+                String::new()
+            };
+            log.record(kind, format!("{reason}{severity}"))
+                .group(self.id)
+                .alerts(keys);
         }
     }
 }
 
-/// A new critical alert is sent at once, even if an earlier notification about the group waits for a retry.
+/// A new critical alert is sent at once, even if an earlier notification about the group waits for
+/// a retry.
 fn retry_at_once_if_critical(group: &mut Group) {
-    let is_new_critical =
-        |alert: &TrackedAlert| alert.severity == Severity::Critical && alert.fired_revision == group.revision;
+    let is_new_critical = |alert: &TrackedAlert| {
+        alert.severity == Severity::Critical && alert.fired_revision == group.revision
+    };
     if group.firing().any(is_new_critical) {
         for delivery in group.delivery_states.values_mut() {
             delivery.failures.count = 0;

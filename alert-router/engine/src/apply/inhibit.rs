@@ -1,4 +1,5 @@
-//! Decides which alerts are inhibited: not announced by themselves, because another alert fires whose message lists them.
+//! Decides which alerts are inhibited: not announced by themselves, because another alert fires
+//! whose message lists them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -11,18 +12,22 @@ use crate::policy::{Policy, Severity};
 use crate::state::{Group, Inhibition, Inhibitions, State, TrackedAlert};
 use crate::time::Timestamp;
 
-/// How long an alert that others can inhibit waits for them, because Alertmanager sends each group by itself.
+/// How long an alert that others can inhibit waits for them, because Alertmanager sends each group
+/// by itself.
 const WAIT: Duration = Duration::from_secs(10);
 /// The same for a critical alert.
 const CRITICAL_WAIT: Duration = Duration::from_secs(3);
-/// How long an alert may outlast the one that inhibited it: Alertmanager reports an end within its `group_interval` of a minute.
+/// How long an alert may outlast the one that inhibited it: Alertmanager reports an end within its
+/// `group_interval` of a minute.
 const END_WAIT: Duration = Duration::from_secs(90);
-/// The same after the fault of a node or a cluster. Pods need minutes to start, and rules look back for up to ten.
+/// The same after the fault of a node or a cluster. Pods need minutes to start, and rules look back
+/// for up to ten.
 const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
-/// An alert that no webhook has mentioned for this long may have ended while it was silenced, which Alertmanager does not report. It
-/// repeats a firing alert every four hours.
+/// An alert that no webhook has mentioned for this long may have ended while it was silenced, which
+/// Alertmanager does not report. It repeats a firing alert every four hours.
 const MAX_SILENCE: Duration = Duration::from_secs(5 * 3600);
-/// A critical alert that begins so much later than its cause is news: nobody reads the old message again.
+/// A critical alert that begins so much later than its cause is news: nobody reads the old message
+/// again.
 const LATER: Duration = Duration::from_secs(15 * 60);
 /// The most alerts that are tried as the one that inhibits another.
 const MAX_TRIED: usize = 16;
@@ -51,10 +56,20 @@ impl State {
         let (mut alerts, mut changed_lists) = (BTreeSet::new(), BTreeSet::new());
         for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
             for firing in group.firing() {
-                let alert = AlertRef { group: id.clone(), key: firing.key.clone() };
+                let alert = AlertRef {
+                    group: id.clone(),
+                    key: firing.key.clone(),
+                };
                 match &firing.inhibition {
-                    Inhibition::By { source, .. } if self.inhibitions.listed_in(&alert).is_none() => {
-                        changed_lists.insert(self.inhibitions.listed_in(source).unwrap_or(&source.group).clone());
+                    Inhibition::By { source, .. }
+                        if self.inhibitions.listed_in(&alert).is_none() =>
+                    {
+                        changed_lists.insert(
+                            self.inhibitions
+                                .listed_in(source)
+                                .unwrap_or(&source.group)
+                                .clone(),
+                        );
                     }
                     Inhibition::By { .. } => {}
                     _ if self.inhibitions.is_target(&alert) => {}
@@ -66,19 +81,35 @@ impl State {
         self.inhibit(context, alerts, changed_lists);
     }
 
-    /// Decides about the alerts that are affected by a change of a group. Those that fired before it have at most this revision.
-    pub(super) fn update_inhibitions(&mut self, context: &mut Context<'_>, id: &GroupId, revision: u64) {
+    /// Decides about the alerts that are affected by a change of a group. Those that fired before
+    /// it have at most this revision.
+    pub(super) fn update_inhibitions(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        revision: u64,
+    ) {
         self.decide_about(context, [id], revision);
     }
 
     /// The same for several groups that changed at once, and in which no alert began to fire.
-    pub(super) fn update_inhibitions_together(&mut self, context: &mut Context<'_>, ids: &[GroupId]) {
+    pub(super) fn update_inhibitions_together(
+        &mut self,
+        context: &mut Context<'_>,
+        ids: &[GroupId],
+    ) {
         self.decide_about(context, ids, u64::MAX);
     }
 
-    /// Decides anew about the alerts that those of a group inhibit, because its own message is held back.
+    /// Decides anew about the alerts that those of a group inhibit, because its own message is held
+    /// back.
     pub(super) fn review_inhibited_by(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let affected = self.inhibitions.inhibited_by(id).chain(self.inhibitions.inhibited(id)).cloned().collect();
+        let affected = self
+            .inhibitions
+            .inhibited_by(id)
+            .chain(self.inhibitions.inhibited(id))
+            .cloned()
+            .collect();
         self.inhibit(context, affected, BTreeSet::new());
     }
 
@@ -90,7 +121,13 @@ impl State {
     ) {
         let (mut affected, mut changed_lists) = (BTreeSet::new(), BTreeSet::new());
         for id in ids {
-            self.find_affected(context.policy, id, revision, &mut affected, &mut changed_lists);
+            self.find_affected(
+                context.policy,
+                id,
+                revision,
+                &mut affected,
+                &mut changed_lists,
+            );
         }
         if !affected.is_empty() || !changed_lists.is_empty() {
             self.inhibit(context, affected, changed_lists);
@@ -105,44 +142,79 @@ impl State {
         affected: &mut BTreeSet<AlertRef>,
         changed_lists: &mut BTreeSet<GroupId>,
     ) {
-        let Some(group) = self.groups.get(id) else { return };
+        let Some(group) = self.groups.get(id) else {
+            return;
+        };
         for ended in self.inhibitions.ended(id, group) {
-            changed_lists.extend(self.inhibitions.listed_in(&ended).filter(|list| *list != id).cloned());
+            changed_lists.extend(
+                self.inhibitions
+                    .listed_in(&ended)
+                    .filter(|list| *list != id)
+                    .cloned(),
+            );
             affected.extend(self.inhibitions.remove(&ended));
         }
         affected.extend(self.inhibitions.update_absent(id, group));
         affected.extend(self.inhibitions.update_doubts(id, group));
         affected.extend(self.inhibitions.inhibited(id).cloned());
-        for began in self.inhibitions.add(id, group, &policy.inhibit_rules, revision) {
+        for began in self
+            .inhibitions
+            .add(id, group, &policy.inhibit_rules, revision)
+        {
             affected.extend(self.inhibitions.free_targets(&began).cloned());
             affected.extend(self.inhibitions.is_target(&began).then_some(began));
         }
     }
 
-    /// Decides about some alerts. The messages of the groups in `changed_lists` list other alerts than before.
-    fn inhibit(&mut self, context: &mut Context<'_>, alerts: BTreeSet<AlertRef>, mut changed_lists: BTreeSet<GroupId>) {
+    /// Decides about some alerts. The messages of the groups in `changed_lists` list other alerts
+    /// than before.
+    fn inhibit(
+        &mut self,
+        context: &mut Context<'_>,
+        alerts: BTreeSet<AlertRef>,
+        mut changed_lists: BTreeSet<GroupId>,
+    ) {
         let mut sources: BTreeMap<GroupId, Sources> = BTreeMap::new();
         for alert in alerts {
             let source = self.find_source(context, &alert);
             let lists_before = self.inhibitions.listed_in(&alert).cloned();
             if self.inhibitions.link(&alert, source.as_ref()) {
-                let own = self.inhibitions.is_source(&alert).then(|| alert.group.clone());
+                let own = self
+                    .inhibitions
+                    .is_source(&alert)
+                    .then(|| alert.group.clone());
                 let lists = [lists_before, self.inhibitions.listed_in(&alert).cloned()];
-                let others = lists.into_iter().flatten().filter(|list| *list != alert.group);
+                let others = lists
+                    .into_iter()
+                    .flatten()
+                    .filter(|list| *list != alert.group);
                 changed_lists.extend(others.chain(own));
             } else if source.is_none() && self.takes_over_list(&alert) {
                 changed_lists.insert(alert.group.clone());
             }
-            let followed_cluster = source.is_none() && self.inhibitions.take_followed_cluster(&alert);
-            let verdict =
-                Verdict { source, may_follow_cluster: self.inhibitions.may_follow_cluster(&alert), followed_cluster };
-            sources.entry(alert.group).or_default().insert(alert.key, verdict);
+            let followed_cluster =
+                source.is_none() && self.inhibitions.take_followed_cluster(&alert);
+            let verdict = Verdict {
+                source,
+                may_follow_cluster: self.inhibitions.may_follow_cluster(&alert),
+                followed_cluster,
+            };
+            sources
+                .entry(alert.group)
+                .or_default()
+                .insert(alert.key, verdict);
         }
         let policy = context.policy;
-        let texts =
-            self.texts(sources.values().flat_map(BTreeMap::values).filter_map(|verdict| verdict.source.as_ref()));
+        let texts = self.texts(
+            sources
+                .values()
+                .flat_map(BTreeMap::values)
+                .filter_map(|verdict| verdict.source.as_ref()),
+        );
         for (id, sources) in sources {
-            self.update_group(policy, &id, |group| group.set_inhibited(context, &id, &sources, &texts));
+            self.update_group(policy, &id, |group| {
+                group.set_inhibited(context, &id, &sources, &texts)
+            });
         }
         for id in changed_lists {
             self.update_group(context.policy, &id, |group| {
@@ -153,29 +225,49 @@ impl State {
         }
     }
 
-    /// Whether an alert that has just lost its source explains others, and has a message that must list them from now on. If it was not
-    /// announced, its first message lists them.
+    /// Whether an alert that has just lost its source explains others, and has a message that must
+    /// list them from now on. If it was not announced, its first message lists them.
     fn takes_over_list(&self, alert: &AlertRef) -> bool {
         let was_announced = |firing: &TrackedAlert| {
-            firing.key == alert.key && matches!(firing.inhibition, Inhibition::By { announced: true, .. })
+            firing.key == alert.key
+                && matches!(
+                    firing.inhibition,
+                    Inhibition::By {
+                        announced: true,
+                        ..
+                    }
+                )
         };
         self.inhibitions.is_source(alert)
-            && self.groups.get(&alert.group).is_some_and(|group| group.firing().any(was_announced))
+            && self
+                .groups
+                .get(&alert.group)
+                .is_some_and(|group| group.firing().any(was_announced))
     }
 
     /// The alert that inhibits another one. Every target that would get the one must get the other.
     fn find_source(&self, context: &Context<'_>, alert: &AlertRef) -> Option<AlertRef> {
         let at = context.at;
-        let targets = |alert: &AlertRef| self.groups.get(&alert.group).map(|group| &group.delivery_states);
+        let targets = |alert: &AlertRef| {
+            self.groups
+                .get(&alert.group)
+                .map(|group| &group.delivery_states)
+        };
         let wanted = targets(alert)?;
         let is_sent_to_all = |source: &&AlertRef| {
             source.group == alert.group
-                || targets(source).is_some_and(|targets| wanted.keys().all(|target| targets.contains_key(target)))
+                || targets(source)
+                    .is_some_and(|targets| wanted.keys().all(|target| targets.contains_key(target)))
         };
-        let held_until =
-            |alert: &AlertRef| self.groups.get(&alert.group)?.maintenance_until.filter(|until| *until > at);
-        let would_delay =
-            |source: &AlertRef| self.inhibitions.is_critical(alert) && held_until(source) > held_until(alert);
+        let held_until = |alert: &AlertRef| {
+            self.groups
+                .get(&alert.group)?
+                .maintenance_until
+                .filter(|until| *until > at)
+        };
+        let would_delay = |source: &AlertRef| {
+            self.inhibitions.is_critical(alert) && held_until(source) > held_until(alert)
+        };
         let would_hide = |source: &AlertRef| {
             let is_muted = |group: &Group| group.is_acknowledged() || group.suppression.is_some();
             let is_later = alert.key.starts_at.since(source.key.starts_at) > LATER;
@@ -186,7 +278,8 @@ impl State {
             .sources(alert)
             .take(MAX_TRIED)
             .filter(|source| {
-                self.still_explains(context, source, alert) && !self.inhibitions.comes_before(alert, source)
+                self.still_explains(context, source, alert)
+                    && !self.inhibitions.comes_before(alert, source)
             })
             .filter(|source| !would_hide(source) && !would_delay(source))
             .find(is_sent_to_all)
@@ -195,9 +288,14 @@ impl State {
 
     /// Whether `source` is known to fire still. Webhooks say nothing about one that is silenced.
     fn still_explains(&self, context: &Context<'_>, source: &AlertRef, alert: &AlertRef) -> bool {
-        let Some(group) = self.groups.get(&source.group) else { return false };
-        let is_recent = context.at.since(group.last_webhook_at) < MAX_SILENCE || group.is_about_partner();
-        if !self.inhibitions.is_absent(source) && (is_recent || self.inhibitions.is_in_doubt_under(alert, source)) {
+        let Some(group) = self.groups.get(&source.group) else {
+            return false;
+        };
+        let is_recent =
+            context.at.since(group.last_webhook_at) < MAX_SILENCE || group.is_about_partner();
+        if !self.inhibitions.is_absent(source)
+            && (is_recent || self.inhibitions.is_in_doubt_under(alert, source))
+        {
             return true;
         }
         if self.inhibitions.is_critical_and_new_to(alert, source) {
@@ -206,17 +304,27 @@ impl State {
         // Alertmanager's API or the Watchdog alert would tell of its end.
         let is_watched = |source: &TrackedAlert| {
             source.was_listed
-                || (source.evidence_id().is_some() && self.heartbeats(context, &group.source).show_rules())
+                || (source.evidence_id().is_some()
+                    && self.heartbeats(context, &group.source).show_rules())
         };
-        group.suppression.is_some_and(|suppression| suppression.lasts(context.at))
-            || group.firing().find(|firing| firing.key == source.key).is_some_and(is_watched)
+        group
+            .suppression
+            .is_some_and(|suppression| suppression.lasts(context.at))
+            || group
+                .firing()
+                .find(|firing| firing.key == source.key)
+                .is_some_and(is_watched)
     }
 
     /// The text of each of these alerts, for the ledger.
     fn texts<'a>(&self, alerts: impl Iterator<Item = &'a AlertRef>) -> BTreeMap<AlertRef, String> {
         let alerts: BTreeSet<&AlertRef> = alerts.collect();
         let text = |alert: &AlertRef| {
-            let found = self.groups.get(&alert.group)?.firing().find(|firing| firing.key == alert.key)?;
+            let found = self
+                .groups
+                .get(&alert.group)?
+                .firing()
+                .find(|firing| firing.key == alert.key)?;
             Some((alert.clone(), describe::full_text(found)))
         };
         alerts.into_iter().filter_map(text).collect()
@@ -232,21 +340,36 @@ impl Group {
         sources: &Sources,
         texts: &BTreeMap<AlertRef, String>,
     ) {
-        let (at, sent_to_all, next_revision) = (context.at, self.revision_sent_to_all(), self.revision + 1);
+        let (at, sent_to_all, next_revision) =
+            (context.at, self.revision_sent_to_all(), self.revision + 1);
         let mut decisions: BTreeMap<Option<&AlertRef>, Vec<AlertKey>> = BTreeMap::new();
         for alert in self.alerts.iter_mut().filter(|alert| alert.firing) {
-            let Some(verdict) = sources.get(&alert.key) else { continue };
+            let Some(verdict) = sources.get(&alert.key) else {
+                continue;
+            };
             if alert.set_inhibited(verdict, at, sent_to_all, next_revision) {
-                decisions.entry(verdict.source.as_ref()).or_default().push(alert.key.clone());
+                decisions
+                    .entry(verdict.source.as_ref())
+                    .or_default()
+                    .push(alert.key.clone());
             }
         }
-        if self.firing().any(|alert| alert.fired_revision == next_revision) {
+        if self
+            .firing()
+            .any(|alert| alert.fired_revision == next_revision)
+        {
             self.record_state_change(at);
         }
         for (source, keys) in decisions {
             let decision = match source.and_then(|source| texts.get(source)) {
-                Some(text) => context.log.record(DecisionKind::Inhibited, format!("another alert explains it: {text}")),
-                None => context.log.record(DecisionKind::NoLongerInhibited, "the alert that explained it has ended"),
+                Some(text) => context.log.record(
+                    DecisionKind::Inhibited,
+                    format!("another alert explains it: {text}"),
+                ),
+                None => context.log.record(
+                    DecisionKind::NoLongerInhibited,
+                    "the alert that explained it has ended",
+                ),
             };
             decision.group(id).alerts(keys);
         }
@@ -254,9 +377,16 @@ impl Group {
 }
 
 impl TrackedAlert {
-    /// Records by which alert this one is inhibited. Returns whether that is a decision for the ledger. One that is no longer inhibited,
-    /// and was not sent to every target before, counts as firing from `next_revision` on.
-    fn set_inhibited(&mut self, verdict: &Verdict, at: Timestamp, sent_to_all: u64, next_revision: u64) -> bool {
+    /// Records by which alert this one is inhibited. Returns whether that is a decision for the
+    /// ledger. One that is no longer inhibited, and was not sent to every target before, counts as
+    /// firing from `next_revision` on.
+    fn set_inhibited(
+        &mut self,
+        verdict: &Verdict,
+        at: Timestamp,
+        sent_to_all: u64,
+        next_revision: u64,
+    ) -> bool {
         let source = verdict.source.as_ref();
         let announced = match self.inhibition {
             Inhibition::By { announced, .. } => Some(announced),
@@ -265,11 +395,18 @@ impl TrackedAlert {
         self.inhibition = match (source, announced) {
             (Some(source), _) => {
                 let announced = announced.unwrap_or(self.fired_revision <= sent_to_all);
-                Inhibition::By { source: Box::new(source.clone()), announced }
+                Inhibition::By {
+                    source: Box::new(source.clone()),
+                    announced,
+                }
             }
-            (None, Some(_)) if verdict.followed_cluster => Inhibition::Over(at.after(CLUSTER_END_WAIT)),
+            (None, Some(_)) if verdict.followed_cluster => {
+                Inhibition::Over(at.after(CLUSTER_END_WAIT))
+            }
             (None, Some(_)) => Inhibition::Over(at.after(END_WAIT)),
-            (None, None) if self.changed_at == at => Inhibition::Possible(self.waits_until(verdict, at)),
+            (None, None) if self.changed_at == at => {
+                Inhibition::Possible(self.waits_until(verdict, at))
+            }
             (None, None) => return false,
         };
         if source.is_none() && announced == Some(false) {
@@ -283,7 +420,11 @@ impl TrackedAlert {
         if self.severity == Severity::Critical {
             at.after(CRITICAL_WAIT)
         } else if verdict.may_follow_cluster {
-            self.key.starts_at.min(at).after(describe::nodes::head_start(self)).max(at.after(WAIT))
+            self.key
+                .starts_at
+                .min(at)
+                .after(describe::nodes::head_start(self))
+                .max(at.after(WAIT))
         } else {
             at.after(WAIT)
         }

@@ -10,11 +10,14 @@ use crate::time::Timestamp;
 
 /// How long the end of an alert without evidence waits for the end of the Watchdog alert.
 pub(super) const END_WAIT: Duration = Duration::from_secs(115);
-/// An alert expires at least so long after its Prometheus has stopped, which sends it about every 75 seconds.
+/// An alert expires at least so long after its Prometheus has stopped, which sends it about every
+/// 75 seconds.
 const STOPPED_BEFORE: Duration = Duration::from_secs(150);
-/// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
+/// After a longer outage Prometheus restores no alert, so one with a long `for` may still be
+/// pending.
 const RESTORED_WITHIN: Duration = Duration::from_secs(3600);
-/// A scrape target that is gone for this long does not come back, and a Prometheus that does not answer is not waited for any more.
+/// A scrape target that is gone for this long does not come back, and a Prometheus that does not
+/// answer is not waited for any more.
 pub(super) const GONE_FOR_GOOD: Duration = Duration::from_secs(3600);
 
 const NOT_SENT_AGAIN: &str = "Prometheus has run for minutes, and has not sent it again";
@@ -36,16 +39,18 @@ impl Lost<'_> {
     /// Its end; `None` while that is not known.
     pub(super) fn end(&self) -> Option<End> {
         if self.alert.evidence_id().is_some() {
-            return self.was_not_sent_again().then_some(self.not_reported(NOT_SENT_AGAIN));
+            return self
+                .was_not_sent_again()
+                .then_some(self.not_reported(NOT_SENT_AGAIN));
         }
         let by_watchdog = self.end_by_watchdog()?;
         if self.asks_prometheus && self.alert.depends_on_scrape() {
             return self.end_by_scrape(by_watchdog);
         }
         match self.alert.scraped() {
-            Some(scraped) if scraped.was_away => {
-                Some(self.not_reported("its scrape target was away, and Prometheus is no longer asked"))
-            }
+            Some(scraped) if scraped.was_away => Some(
+                self.not_reported("its scrape target was away, and Prometheus is no longer asked"),
+            ),
             _ => Some(by_watchdog),
         }
     }
@@ -53,23 +58,37 @@ impl Lost<'_> {
     /// Whether Prometheus has run for long enough to send an alert again that it has forgotten.
     fn was_not_sent_again(&self) -> bool {
         self.heartbeats.running(self.alert).any(|heartbeat| {
-            let since = heartbeat.back_at.unwrap_or_default().max(self.doubt.noticed_at);
+            let since = heartbeat
+                .back_at
+                .unwrap_or_default()
+                .max(self.doubt.noticed_at);
             heartbeat.arrived_at.since(since) >= LONG_ENOUGH
         })
     }
 
-    /// The end of an alert without evidence, once it is known that its rule has ended it, and not a stop of Prometheus.
+    /// The end of an alert without evidence, once it is known that its rule has ended it, and not a
+    /// stop of Prometheus.
     fn end_by_watchdog(&self) -> Option<End> {
         let recovered = |why| Some(((Ending::Recovered, self.dropped_at()), why));
-        if self.alert.certainty.as_ref().is_some_and(|certainty| certainty.is_unwatched) {
+        if self
+            .alert
+            .certainty
+            .as_ref()
+            .is_some_and(|certainty| certainty.is_unwatched)
+        {
             return recovered("the sender no longer has it");
         }
         let other_may_send_it = self.heartbeats.are_shared && self.waited() < SHARED_END_WAIT;
         if other_may_send_it {
             return None;
         }
-        let heartbeat = self.heartbeats.steady(self.alert, self.at).find(|heartbeat| self.ran_at_end(heartbeat))?;
-        let was_away_long = heartbeat.back_at.is_some_and(|at| at.since(self.doubt.noticed_at) >= RESTORED_WITHIN);
+        let heartbeat = self
+            .heartbeats
+            .steady(self.alert, self.at)
+            .find(|heartbeat| self.ran_at_end(heartbeat))?;
+        let was_away_long = heartbeat
+            .back_at
+            .is_some_and(|at| at.since(self.doubt.noticed_at) >= RESTORED_WITHIN);
         if was_away_long {
             return Some(self.not_reported(NOT_SENT_AGAIN));
         }
@@ -81,7 +100,11 @@ impl Lost<'_> {
         let dropped_at = self.dropped_at();
         match heartbeat.evaluated {
             Some(evaluated) if evaluated > dropped_at => true,
-            Some(evaluated) if self.heartbeats.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at => false,
+            Some(evaluated)
+                if self.heartbeats.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at =>
+            {
+                false
+            }
             _ => self.waited() >= END_WAIT,
         }
     }
@@ -91,12 +114,19 @@ impl Lost<'_> {
         let scraped = self.alert.scraped()?;
         let is_for_good = self.at.since(scraped.since) >= GONE_FOR_GOOD;
         match scraped.answer {
-            Scrape::Healthy if scraped.was_away => {
-                Some(((Ending::Recovered, self.at), "its scrape target is back, and its rule does not find the fault"))
-            }
+            Scrape::Healthy if scraped.was_away => Some((
+                (Ending::Recovered, self.at),
+                "its scrape target is back, and its rule does not find the fault",
+            )),
             Scrape::Healthy | Scrape::NoTarget => Some(by_watchdog),
-            Scrape::Gone | Scrape::NoAnswer if is_for_good => Some(self.not_reported(scraped.answer.description())),
-            Scrape::Gone | Scrape::NoAnswer | Scrape::Down | Scrape::Unsettled | Scrape::Pending => None,
+            Scrape::Gone | Scrape::NoAnswer if is_for_good => {
+                Some(self.not_reported(scraped.answer.description()))
+            }
+            Scrape::Gone
+            | Scrape::NoAnswer
+            | Scrape::Down
+            | Scrape::Unsettled
+            | Scrape::Pending => None,
         }
     }
 
@@ -105,7 +135,11 @@ impl Lost<'_> {
     }
 
     fn dropped_at(&self) -> Timestamp {
-        self.alert.certainty.as_ref().and_then(|certainty| certainty.dropped_at).unwrap_or(self.at)
+        self.alert
+            .certainty
+            .as_ref()
+            .and_then(|certainty| certainty.dropped_at)
+            .unwrap_or(self.at)
     }
 
     fn waited(&self) -> Duration {

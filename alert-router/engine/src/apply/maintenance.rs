@@ -11,34 +11,52 @@ use crate::state::{Group, State, TrackedAlert};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
 
-/// The most hosts that are stored, because anyone with the token can invent names. Beyond it, the one that ends first is dropped.
+/// The most hosts that are stored, because anyone with the token can invent names. Beyond it, the
+/// one that ends first is dropped.
 const MAX_HOSTS: usize = 256;
 /// No planned work explains this alert.
 const NEVER_HELD: &str = "QuorumLost";
-/// How long an alert is held that names no node, such as a DaemonSet that lacks a pod. If a node stays down, its own alert takes over.
+/// How long an alert is held that names no node, such as a DaemonSet that lacks a pod. If a node
+/// stays down, its own alert takes over.
 const UNNAMED_HOLD: Duration = Duration::from_secs(30 * 60);
 
 impl State {
     /// Begins, changes or ends the maintenance of a host.
     pub(super) fn maintain(&mut self, context: &mut Context<'_>, host: &str, until: Timestamp) {
         let at = context.at;
-        self.end_maintenance(context, |name, known| known <= at || (until <= at && is_same(name, host)));
+        self.end_maintenance(context, |name, known| {
+            known <= at || (until <= at && is_same(name, host))
+        });
         if self.maintenance.len() >= MAX_HOSTS && !self.maintenance.contains_key(host) {
-            let ends_first = self.maintenance.iter().min_by_key(|(_, until)| **until).map(|(name, _)| name.clone());
+            let ends_first = self
+                .maintenance
+                .iter()
+                .min_by_key(|(_, until)| **until)
+                .map(|(name, _)| name.clone());
             self.end_maintenance(context, |name, _| Some(name) == ends_first.as_deref());
         }
         let reason = if until > at {
             self.maintenance.insert(host.to_owned(), until);
             self.announce_maintenance(context, host, Some(until));
-            format!("{host} is under maintenance until {}", day_and_time(until, at, &context.policy.zone))
+            format!(
+                "{host} is under maintenance until {}",
+                day_and_time(until, at, &context.policy.zone)
+            )
         } else {
             format!("the maintenance of {host} has ended")
         };
-        context.log.record(DecisionKind::Maintenance, reason).alerts([]);
-        let changed = self.groups.iter().filter(|(_, group)| group.open).filter_map(|(id, group)| {
-            let until = self.maintenance_until(group, context.policy, at);
-            (until != group.maintenance_until).then(|| (id.clone(), until))
-        });
+        context
+            .log
+            .record(DecisionKind::Maintenance, reason)
+            .alerts([]);
+        let changed = self
+            .groups
+            .iter()
+            .filter(|(_, group)| group.open)
+            .filter_map(|(id, group)| {
+                let until = self.maintenance_until(group, context.policy, at);
+                (until != group.maintenance_until).then(|| (id.clone(), until))
+            });
         let changed: Vec<(GroupId, Option<Timestamp>)> = changed.collect();
         for (id, until) in &changed {
             self.update_group(context.policy, id, |group| group.maintenance_until = *until);
@@ -49,21 +67,42 @@ impl State {
     }
 
     /// Forgets the maintenance of some hosts, and ends their notices.
-    pub(super) fn end_maintenance(&mut self, context: &mut Context<'_>, is_over: impl Fn(&str, Timestamp) -> bool) {
-        let over = self.maintenance.iter().filter(|(name, until)| is_over(name, **until));
+    pub(super) fn end_maintenance(
+        &mut self,
+        context: &mut Context<'_>,
+        is_over: impl Fn(&str, Timestamp) -> bool,
+    ) {
+        let over = self
+            .maintenance
+            .iter()
+            .filter(|(name, until)| is_over(name, **until));
         for host in over.map(|(name, _)| name.clone()).collect::<Vec<String>>() {
             self.maintenance.remove(&host);
             self.announce_maintenance(context, &host, None);
         }
     }
 
-    /// Until when a person works on all hosts that a group is about. If that no longer holds, until now.
-    pub(super) fn maintenance_until(&self, group: &Group, policy: &Policy, at: Timestamp) -> Option<Timestamp> {
+    /// Until when a person works on all hosts that a group is about. If that no longer holds, until
+    /// now.
+    pub(super) fn maintenance_until(
+        &self,
+        group: &Group,
+        policy: &Policy,
+        at: Timestamp,
+    ) -> Option<Timestamp> {
         let of_host = |host: String| {
-            let named = self.maintenance.iter().filter(|(name, until)| **until > at && is_same(name, &host));
+            let named = self
+                .maintenance
+                .iter()
+                .filter(|(name, until)| **until > at && is_same(name, &host));
             named.map(|(_, until)| *until).max()
         };
-        let of_alert = |alert: &TrackedAlert| match nodes::of(alert).into_iter().map(of_host).min().flatten() {
+        let of_alert = |alert: &TrackedAlert| match nodes::of(alert)
+            .into_iter()
+            .map(of_host)
+            .min()
+            .flatten()
+        {
             _ if alert.labels.get("alertname") == Some(NEVER_HELD) => None,
             None if follows_any_node(alert, policy) => {
                 let last = self.maintenance.values().max()?;
@@ -71,7 +110,11 @@ impl State {
             }
             until => until,
         };
-        let until = if self.maintenance.is_empty() { None } else { group.firing().map(of_alert).min().flatten() };
+        let until = if self.maintenance.is_empty() {
+            None
+        } else {
+            group.firing().map(of_alert).min().flatten()
+        };
         until.or(group.maintenance_until.map(|until| until.min(at)))
     }
 }
@@ -79,13 +122,19 @@ impl State {
 /// Whether an alert is not critical, and any node that is down explains it.
 fn follows_any_node(alert: &TrackedAlert, policy: &Policy) -> bool {
     let labels = alert.labels.to_labels();
-    let mut rules = policy.inhibit_rules.iter().filter(|rule| rule.has_node_as_source() && !rule.compares_nodes());
+    let mut rules = policy
+        .inhibit_rules
+        .iter()
+        .filter(|rule| rule.has_node_as_source() && !rule.compares_nodes());
     alert.severity < Severity::Critical && rules.any(|rule| rule.sides(&labels).target)
 }
 
 /// Whether two names mean the same host: `odin` and `Odin.home.arpa`.
 fn is_same(one: &str, other: &str) -> bool {
     let (one, other) = (one.to_ascii_lowercase(), other.to_ascii_lowercase());
-    let is_short_for = |short: &str, long: &str| long.strip_prefix(short).is_some_and(|rest| rest.starts_with('.'));
+    let is_short_for = |short: &str, long: &str| {
+        long.strip_prefix(short)
+            .is_some_and(|rest| rest.starts_with('.'))
+    };
     one == other || is_short_for(&one, &other) || is_short_for(&other, &one)
 }

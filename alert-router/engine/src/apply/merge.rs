@@ -1,7 +1,9 @@
-//! Merges the alerts of a webhook into a group. Repeats, outdated copies and the webhooks of a second Alertmanager all arrive
-//! here, so every case of what an alert may mean for its group has a name.
+//! Merges the alerts of a webhook into a group. Repeats, outdated copies and the webhooks of a
+//! second Alertmanager all arrive here, so every case of what an alert may mean for its group has a
+//! name.
 //!
-//! The webhook and the group may both contain thousands of alerts, so the cost must not depend on the product of their numbers.
+//! The webhook and the group may both contain thousands of alerts, so the cost must not depend on
+//! the product of their numbers.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +31,13 @@ pub(super) struct Merge {
 impl Merge {
     pub(super) fn new(group: &Group, at: Timestamp) -> Self {
         let sent_to_all = group.revision_sent_to_all();
-        Self { lookup: Lookup::new(group), at, sent_to_all, replaced: BTreeSet::new(), new: BTreeSet::new() }
+        Self {
+            lookup: Lookup::new(group),
+            at,
+            sent_to_all,
+            replaced: BTreeSet::new(),
+            new: BTreeSet::new(),
+        }
     }
 
     /// Applies an effect to the group.
@@ -39,13 +47,18 @@ impl Merge {
             Effect::Refire(index) => {
                 let revision = group.revision + 1;
                 let known = &mut group.alerts[index];
-                let held_until = self.lookup.history.held_until(&alert_key(alert), Some(known.changed_at), self.at);
+                let held_until = self.lookup.history.held_until(
+                    &alert_key(alert),
+                    Some(known.changed_at),
+                    self.at,
+                );
                 known.fire_again(self.at, revision, held_until, self.sent_to_all);
                 known.update(alert);
             }
             Effect::End(index) => {
                 let known = &mut group.alerts[index];
-                // With another start the webhook is about another firing, whose annotations may differ.
+                // With another start the webhook is about another firing, whose annotations may
+                // differ.
                 if known.key == alert_key(alert) {
                     known.update(alert);
                 }
@@ -65,7 +78,11 @@ impl Merge {
     /// Adds a firing. Earlier firings of the same alert are replaced if every target was sent them.
     fn add(&mut self, group: &mut Group, alert: &Alert) {
         let key = alert_key(alert);
-        let firings = self.lookup.indexes.entry(key.fingerprint.clone()).or_default();
+        let firings = self
+            .lookup
+            .indexes
+            .entry(key.fingerprint.clone())
+            .or_default();
         firings.retain(|index| {
             let earlier = &mut group.alerts[*index];
             earlier.superseded |= !earlier.firing;
@@ -78,34 +95,45 @@ impl Merge {
         firings.push(group.alerts.len());
         let mut new = TrackedAlert::new(alert, self.at, group.revision + 1);
         new.announced_before = self.lookup.history.has_fired(&key);
-        new.held_until = self.lookup.history.held_until(&key, group.closed_at, self.at);
+        new.held_until = self
+            .lookup
+            .history
+            .held_until(&key, group.closed_at, self.at);
         group.alerts.push(new);
         self.new.insert(key);
     }
 
-    /// Removes replaced firings, limits the group to `max_alerts`, and updates the history. Returns the alerts for which there was no
-    /// room, without those that ended long ago.
+    /// Removes replaced firings, limits the group to `max_alerts`, and updates the history. Returns
+    /// the alerts for which there was no room, without those that ended long ago.
     pub(super) fn finish(self, group: &mut Group, max_alerts: usize) -> Vec<TrackedAlert> {
         let mut index = 0;
         group.alerts.retain(|_| {
             index += 1;
             !self.replaced.contains(&(index - 1))
         });
-        let is_needed = |alert: &TrackedAlert| alert.firing || alert.fired_revision > self.sent_to_all;
+        let is_needed =
+            |alert: &TrackedAlert| alert.firing || alert.fired_revision > self.sent_to_all;
         let mut dropped = remove_least_important(&mut group.alerts, max_alerts.max(1), is_needed);
         dropped.retain(is_needed);
         let is_new = |alert: &&TrackedAlert| self.new.contains(&alert.key);
-        let known = dropped.iter().filter(|alert| alert.fired_revision > self.sent_to_all && !is_new(alert));
+        let known = dropped
+            .iter()
+            .filter(|alert| alert.fired_revision > self.sent_to_all && !is_new(alert));
         let never_sent: Vec<AlertKey> = known.map(|alert| alert.key.clone()).collect();
         group.remove_firings(&never_sent);
-        let unrecorded = group.alerts.iter().filter(is_new).filter(|alert| !alert.announced_before);
+        let unrecorded = group
+            .alerts
+            .iter()
+            .filter(is_new)
+            .filter(|alert| !alert.announced_before);
         let unrecorded: Vec<AlertKey> = unrecorded.map(|alert| alert.key.clone()).collect();
         group.record_firings(&unrecorded, self.at, max_alerts);
         dropped
     }
 }
 
-/// Limits the alerts to `max`. The first to go are those that are not needed, then the least severe, then the newest.
+/// Limits the alerts to `max`. The first to go are those that are not needed, then the least
+/// severe, then the newest.
 fn remove_least_important(
     alerts: &mut Vec<TrackedAlert>,
     max: usize,
@@ -143,7 +171,10 @@ pub(super) enum Effect {
 impl Effect {
     /// Whether a new firing begins.
     pub(super) const fn begins(self) -> bool {
-        matches!(self, Self::New | Self::Refire(_) | Self::Supersede(_) | Self::EndUnseen(_))
+        matches!(
+            self,
+            Self::New | Self::Refire(_) | Self::Supersede(_) | Self::EndUnseen(_)
+        )
     }
 }
 
@@ -158,9 +189,15 @@ impl Lookup {
     pub(super) fn new(group: &Group) -> Self {
         let mut indexes: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (index, alert) in group.alerts.iter().enumerate() {
-            indexes.entry(alert.key.fingerprint.clone()).or_default().push(index);
+            indexes
+                .entry(alert.key.fingerprint.clone())
+                .or_default()
+                .push(index);
         }
-        Self { indexes, history: group.history_by_alert() }
+        Self {
+            indexes,
+            history: group.history_by_alert(),
+        }
     }
 
     /// The indexes of an alert's firings in [`Group::alerts`].
@@ -169,7 +206,8 @@ impl Lookup {
     }
 }
 
-/// What `alert`, received at `at`, means for a group. `first_event_at` is when the engine was first started.
+/// What `alert`, received at `at`, means for a group. `first_event_at` is when the engine was first
+/// started.
 pub(super) fn effect(
     group: &Group,
     lookup: &Lookup,
@@ -177,7 +215,12 @@ pub(super) fn effect(
     first_event_at: Timestamp,
     at: Timestamp,
 ) -> Effect {
-    let known = || lookup.firings(&alert.fingerprint).iter().map(|index| (*index, &group.alerts[*index]));
+    let known = || {
+        lookup
+            .firings(&alert.fingerprint)
+            .iter()
+            .map(|index| (*index, &group.alerts[*index]))
+    };
     let same_start = known().find(|(_, known)| known.key.starts_at == alert.starts_at);
     let firing = known().find(|(_, known)| known.firing);
     match (alert.status, same_start, firing) {
@@ -191,28 +234,47 @@ pub(super) fn effect(
         (Status::Firing, None, Some(_)) => Effect::Outdated,
         (Status::Firing, None, None) => Effect::New,
         (Status::Resolved, Some((index, known)), _) if known.firing => Effect::End(index),
-        (Status::Resolved, None, Some((index, firing))) if firing.key.starts_at < alert.starts_at => {
+        (Status::Resolved, None, Some((index, firing)))
+            if firing.key.starts_at < alert.starts_at =>
+        {
             Effect::EndUnseen(index)
         }
-        // The sender may have changed the start of the alert. An end after the known start ends it all the same.
-        (Status::Resolved, _, Some((index, firing))) if alert.ends_at.unwrap_or(at) > firing.key.starts_at => {
+        // The sender may have changed the start of the alert. An end after the known start ends it
+        // all the same.
+        (Status::Resolved, _, Some((index, firing)))
+            if alert.ends_at.unwrap_or(at) > firing.key.starts_at =>
+        {
             Effect::End(index)
         }
         (Status::Resolved, Some((index, _)), _) => Effect::Known(index),
         (Status::Resolved, None, _) if alert.starts_at < first_event_at => Effect::BeforeStart,
-        (Status::Resolved, None, _) if lookup.history.has_fired(&alert_key(alert)) => Effect::Outdated,
+        (Status::Resolved, None, _) if lookup.history.has_fired(&alert_key(alert)) => {
+            Effect::Outdated
+        }
         (Status::Resolved, None, _) => Effect::New,
     }
 }
 
-/// Marks the firing alerts that a webhook does not contain. They may be silenced or inhibited, so they have not ended. If the
-/// webhook is truncated, nothing is known about them. After a move, the alerts of a group may be in several groups of the sender.
+/// Marks the firing alerts that a webhook does not contain. They may be silenced or inhibited, so
+/// they have not ended. If the webhook is truncated, nothing is known about them. After a move, the
+/// alerts of a group may be in several groups of the sender.
 pub(super) fn mark_absent(group: &mut Group, webhook: &Webhook) {
-    let present: BTreeSet<&str> = webhook.alerts.iter().map(|alert| alert.fingerprint.as_str()).collect();
+    let present: BTreeSet<&str> = webhook
+        .alerts
+        .iter()
+        .map(|alert| alert.fingerprint.as_str())
+        .collect();
     let has_moved = group.alerts.iter().any(|alert| alert.copies().is_some());
-    for alert in group.alerts.iter_mut().filter(|alert| alert.firing && !alert.is_lost()) {
-        let is_elsewhere =
-            has_moved && webhook.group_labels.iter().any(|(name, value)| alert.labels.get(name) != Some(value));
+    for alert in group
+        .alerts
+        .iter_mut()
+        .filter(|alert| alert.firing && !alert.is_lost())
+    {
+        let is_elsewhere = has_moved
+            && webhook
+                .group_labels
+                .iter()
+                .any(|(name, value)| alert.labels.get(name) != Some(value));
         let complete = webhook.truncated_alerts == 0 && !is_elsewhere;
         let is_present = present.contains(alert.key.fingerprint.as_str());
         alert.absent = !is_present && (complete || alert.absent);

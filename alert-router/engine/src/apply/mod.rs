@@ -1,11 +1,14 @@
-//! Changes the state: applies a webhook, the outcome of an attempt, the passing of time, or a new configuration.
+//! Changes the state: applies a webhook, the outcome of an attempt, the passing of time, or a new
+//! configuration.
 //!
-//! [`apply`] hands each kind of event to its file. The other files help them: `group_update` applies a webhook to its group, `merge`
-//! merges one of its alerts, `successor` finds the alert that a new one replaces, `changes` collects what a webhook changed, `inhibit`
-//! decides which alerts another one explains, `own_alerts` makes the router's own alerts, `silence` those about a broken chain, `reminder`
-//! decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves, `unknown` decides
-//! about alerts without fresh data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has, with the
-//! answers that `scrape` stores. `moved` follows an alert whose exporter has a new pod.
+//! [`apply`] hands each kind of event to its file. The other files help them: `group_update`
+//! applies a webhook to its group, `merge` merges one of its alerts, `successor` finds the alert
+//! that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which
+//! alerts another one explains, `own_alerts` makes the router's own alerts, `silence` those about a
+//! broken chain, `reminder` decides about reminders, and `table` keeps the index of the groups.
+//! `evidence` reads a webhook for what it proves, `unknown` decides about alerts without fresh
+//! data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has, with
+//! the answers that `scrape` stores. `moved` follows an alert whose exporter has a new pod.
 
 mod acknowledge;
 mod changes;
@@ -71,14 +74,35 @@ pub(crate) fn apply(
     event: &Event,
 ) -> Vec<Decision> {
     let mut log = DecisionLog::default();
-    let context = &mut Context { at, policy, commands, log: &mut log };
+    let context = &mut Context {
+        at,
+        policy,
+        commands,
+        log: &mut log,
+    };
     state.first_event_at.get_or_insert(at);
     state.last_event_at = at;
     match event {
-        Event::Received { source, delivery, webhook } => {
-            state.receive(context, &ReceivedWebhook { source, delivery, webhook, is_inferred: false });
+        Event::Received {
+            source,
+            delivery,
+            webhook,
+        } => {
+            state.receive(
+                context,
+                &ReceivedWebhook {
+                    source,
+                    delivery,
+                    webhook,
+                    is_inferred: false,
+                },
+            );
         }
-        Event::Unreadable { source, delivery, reason } => state.unreadable(context, source, delivery, reason),
+        Event::Unreadable {
+            source,
+            delivery,
+            reason,
+        } => state.unreadable(context, source, delivery, reason),
         Event::Started { notification } => state.started(context, notification),
         Event::Answered { attempt, outcome } => state.answered(context, attempt, outcome),
         Event::Interrupted { attempt } => state.interrupted(context, attempt),
@@ -92,7 +116,9 @@ pub(crate) fn apply(
         Event::Reported { source, watchdog } if chain::is_finding(watchdog) => {
             state.record_finding(context, source, chain::finding(watchdog));
         }
-        Event::Reported { source, watchdog } => state.read_listed_watchdog(context, source, watchdog),
+        Event::Reported { source, watchdog } => {
+            state.read_listed_watchdog(context, source, watchdog)
+        }
         Event::Removed { group } => {
             state.remove_unknown(context, group);
             state.forget_sender(context, group);
@@ -114,15 +140,24 @@ pub(crate) fn apply(
 }
 
 impl State {
-    /// Adds new targets and senders. A new target gets the alerts that already fire in one message; a stopped one is tried
-    /// again.
-    pub(crate) fn configured(&mut self, context: &mut Context<'_>, targets: &[TargetName], senders: &[String]) {
+    /// Adds new targets and senders. A new target gets the alerts that already fire in one message;
+    /// a stopped one is tried again.
+    pub(crate) fn configured(
+        &mut self,
+        context: &mut Context<'_>,
+        targets: &[TargetName],
+        senders: &[String],
+    ) {
         let (at, policy) = (context.at, context.policy);
         (self.started_at, self.knows_unknown) = (at, true);
         self.begin_to_name_warnings();
         for target in targets {
             let target_state = self.target_states.entry(target.clone()).or_insert_with(|| {
-                context.log.record(DecisionKind::TargetResumed, "new in the configuration").target(target).alerts([]);
+                context
+                    .log
+                    .record(DecisionKind::TargetResumed, "new in the configuration")
+                    .target(target)
+                    .alerts([]);
                 TargetState::new(at)
             });
             if target_state.stop_reason.is_some() {
@@ -130,11 +165,17 @@ impl State {
             }
         }
         for sender in senders {
-            let new = || SenderState { last_webhook_at: at, ..SenderState::default() };
+            let new = || SenderState {
+                last_webhook_at: at,
+                ..SenderState::default()
+            };
             self.senders.entry(sender.clone()).or_insert_with(new);
         }
         for group in self.groups.values_mut().filter(|group| group.open) {
-            let labels: Vec<Labels> = group.firing().map(|alert| alert.labels.to_labels()).collect();
+            let labels: Vec<Labels> = group
+                .firing()
+                .map(|alert| alert.labels.to_labels())
+                .collect();
             group.add_targets(labels.iter(), policy);
         }
         self.rebuild_index(policy);
@@ -145,7 +186,8 @@ impl State {
 }
 
 impl Group {
-    /// Adds the targets to which alerts with these labels are routed. A target stays until the episode ends.
+    /// Adds the targets to which alerts with these labels are routed. A target stays until the
+    /// episode ends.
     fn add_targets<'a>(&mut self, alert_labels: impl Iterator<Item = &'a Labels>, policy: &Policy) {
         (self.reminder_interval, self.quiet_hours) = (None, None);
         for labels in alert_labels {
@@ -155,9 +197,17 @@ impl Group {
                 policy.matching_routes(labels)
             };
             for route in routes {
-                self.reminder_interval = self.reminder_interval.into_iter().chain(route.reminder).min();
+                self.reminder_interval = self
+                    .reminder_interval
+                    .into_iter()
+                    .chain(route.reminder)
+                    .min();
                 self.quiet_hours = self.quiet_hours.or(route.quiet_hours);
-                for target in route.targets.iter().filter(|target| policy.targets.contains_key(target)) {
+                for target in route
+                    .targets
+                    .iter()
+                    .filter(|target| policy.targets.contains_key(target))
+                {
                     self.delivery_states.entry(target.clone()).or_default();
                     self.fallbacks.remove(target);
                 }
@@ -170,7 +220,11 @@ impl Group {
 
     /// Adds the targets that are sent the alerts if no other accepts them.
     fn add_fallback(&mut self, fallback: &Fallback, policy: &Policy) {
-        for target in fallback.targets.iter().filter(|target| policy.targets.contains_key(target)) {
+        for target in fallback
+            .targets
+            .iter()
+            .filter(|target| policy.targets.contains_key(target))
+        {
             if !self.delivery_states.contains_key(target) {
                 self.delivery_states.entry(target.clone()).or_default();
                 self.fallbacks.insert(target.clone(), fallback.after);

@@ -17,28 +17,55 @@ impl State {
     /// A notification is about to be sent.
     pub(crate) fn started(&mut self, context: &mut Context<'_>, notification: &Notification) {
         let attempt = &notification.attempt;
-        let target_state = self.target_states.entry(attempt.target.clone()).or_default();
+        let target_state = self
+            .target_states
+            .entry(attempt.target.clone())
+            .or_default();
         if target_state.in_flight.is_some() || attempt.number <= target_state.last_attempt {
-            let reason = format!("attempt {attempt} does not follow attempt {}", target_state.last_attempt);
-            context.log.record(DecisionKind::Ignored, reason).target(&attempt.target).alerts([]);
+            let reason = format!(
+                "attempt {attempt} does not follow attempt {}",
+                target_state.last_attempt
+            );
+            context
+                .log
+                .record(DecisionKind::Ignored, reason)
+                .target(&attempt.target)
+                .alerts([]);
             return;
         }
         target_state.last_attempt = attempt.number;
         target_state.last_was_retry = notification.retried;
-        let in_flight = target_state.in_flight.insert(Box::new(notification.clone()));
-        // An earlier release may have counted changes that this one does not replay. A revision that is too high hides the next one.
+        let in_flight = target_state
+            .in_flight
+            .insert(Box::new(notification.clone()));
+        // An earlier release may have counted changes that this one does not replay. A revision
+        // that is too high hides the next one.
         for notified in &mut in_flight.groups {
             notified.revision = self
                 .groups
                 .get(&notified.group)
-                .map_or(notified.revision, |group| notified.revision.min(group.revision));
+                .map_or(notified.revision, |group| {
+                    notified.revision.min(group.revision)
+                });
         }
-        record_for_groups(context, notification, DecisionKind::Started, notification.kind.description());
+        record_for_groups(
+            context,
+            notification,
+            DecisionKind::Started,
+            notification.kind.description(),
+        );
     }
 
     /// The outcome of an attempt is known.
-    pub(crate) fn answered(&mut self, context: &mut Context<'_>, attempt: &AttemptId, outcome: &Outcome) {
-        let Some(notification) = self.take_in_flight(context, attempt) else { return };
+    pub(crate) fn answered(
+        &mut self,
+        context: &mut Context<'_>,
+        attempt: &AttemptId,
+        outcome: &Outcome,
+    ) {
+        let Some(notification) = self.take_in_flight(context, attempt) else {
+            return;
+        };
         let notification = &notification;
         match outcome {
             Outcome::Delivered { remote_id, link } => {
@@ -69,26 +96,43 @@ impl State {
 
     /// The router was stopped while a notification was in flight, so the message may have arrived.
     pub(crate) fn interrupted(&mut self, context: &mut Context<'_>, attempt: &AttemptId) {
-        let Some(notification) = self.take_in_flight(context, attempt) else { return };
+        let Some(notification) = self.take_in_flight(context, attempt) else {
+            return;
+        };
         self.postpone(context, &notification, "the router was interrupted", true);
         self.update_groups(context.policy, &notification, |group, _| {
-            group.delivery_state_mut(&attempt.target).failures.not_before = context.at;
+            group
+                .delivery_state_mut(&attempt.target)
+                .failures
+                .not_before = context.at;
         });
     }
 
     /// Ends an attempt and returns its notification. An attempt that is not in flight is ignored.
-    fn take_in_flight(&mut self, context: &mut Context<'_>, attempt: &AttemptId) -> Option<Box<Notification>> {
+    fn take_in_flight(
+        &mut self,
+        context: &mut Context<'_>,
+        attempt: &AttemptId,
+    ) -> Option<Box<Notification>> {
         let target_state = self.target_states.get_mut(&attempt.target);
-        let notification =
-            target_state.and_then(|state| state.in_flight.take_if(|notification| notification.attempt == *attempt));
+        let notification = target_state.and_then(|state| {
+            state
+                .in_flight
+                .take_if(|notification| notification.attempt == *attempt)
+        });
         if notification.is_none() {
             let reason = format!("attempt {attempt} is not in flight");
-            context.log.record(DecisionKind::Ignored, reason).target(&attempt.target).alerts([]);
+            context
+                .log
+                .record(DecisionKind::Ignored, reason)
+                .target(&attempt.target)
+                .alerts([]);
         }
         notification
     }
 
-    /// Changes the groups of a notification. Groups that have begun a new episode since are left out.
+    /// Changes the groups of a notification. Groups that have begun a new episode since are left
+    /// out.
     fn update_groups(
         &mut self,
         policy: &Policy,
@@ -104,17 +148,39 @@ impl State {
         }
     }
 
-    fn delivered(&mut self, context: &mut Context<'_>, notification: &Notification, message: Option<MainMessage>) {
+    fn delivered(
+        &mut self,
+        context: &mut Context<'_>,
+        notification: &Notification,
+        message: Option<MainMessage>,
+    ) {
         let target = &notification.attempt.target;
-        let recovered = self.target_states.get_mut(target).is_some_and(|state| state.record_success(context.at));
-        let is_heard =
-            notification.announces() && context.policy.targets.get(target).is_some_and(|target| !target.silent);
+        let recovered = self
+            .target_states
+            .get_mut(target)
+            .is_some_and(|state| state.record_success(context.at));
+        let is_heard = notification.announces()
+            && context
+                .policy
+                .targets
+                .get(target)
+                .is_some_and(|target| !target.silent);
         for notified in &notification.groups {
-            let reason = format!("attempt {}: {}", notification.attempt, notification.kind.description());
+            let reason = format!(
+                "attempt {}: {}",
+                notification.attempt,
+                notification.kind.description()
+            );
             let decision = context.log.record(DecisionKind::Delivered, reason);
-            decision.group(&notified.group).target(target).alerts(notified.alerts.clone());
+            decision
+                .group(&notified.group)
+                .target(target)
+                .alerts(notified.alerts.clone());
         }
-        let id = notification.edits.as_ref().or(message.as_ref().map(|message| &message.id));
+        let id = notification
+            .edits
+            .as_ref()
+            .or(message.as_ref().map(|message| &message.id));
         let watched = id.filter(|_| self.takes_reactions(notification));
         self.update_groups(context.policy, notification, |group, notified| {
             if let Some(id) = watched {
@@ -132,11 +198,21 @@ impl State {
         self.end_stopped_target(context, target, "it accepts messages again");
     }
 
-    fn target_failed(&mut self, at: Timestamp, notification: &Notification, after: Option<Duration>, reason: &str) {
+    fn target_failed(
+        &mut self,
+        at: Timestamp,
+        notification: &Notification,
+        after: Option<Duration>,
+        reason: &str,
+    ) {
         if let Some(state) = self.target_states.get_mut(&notification.attempt.target) {
             state.consecutive_failures = state.consecutive_failures.saturating_add(1);
             state.failure_reason = Some(reason.to_owned());
-            state.not_before = at.after(retry::target_wait(state.consecutive_failures, after, &notification.attempt));
+            state.not_before = at.after(retry::target_wait(
+                state.consecutive_failures,
+                after,
+                &notification.attempt,
+            ));
         }
     }
 
@@ -148,7 +224,8 @@ impl State {
         self.report_stopped_target(context, target, reason);
     }
 
-    /// Tries the stopped targets of a group soon. One wrong answer of a proxy may have stopped them.
+    /// Tries the stopped targets of a group soon. One wrong answer of a proxy may have stopped
+    /// them.
     pub(super) fn retry_stopped_targets(&mut self, group: &Group, at: Timestamp) {
         for (target, state) in &mut self.target_states {
             if state.stop_reason.is_some() && group.delivery_states.contains_key(target) {
@@ -157,11 +234,25 @@ impl State {
         }
     }
 
-    /// Records a failed attempt. The notification is retried later. If the outcome is `ambiguous`, the message may have arrived.
-    fn postpone(&mut self, context: &mut Context<'_>, notification: &Notification, reason: &str, ambiguous: bool) {
+    /// Records a failed attempt. The notification is retried later. If the outcome is `ambiguous`,
+    /// the message may have arrived.
+    fn postpone(
+        &mut self,
+        context: &mut Context<'_>,
+        notification: &Notification,
+        reason: &str,
+        ambiguous: bool,
+    ) {
         let target = &notification.attempt.target;
-        let target_up = self.target_states.get(target).is_some_and(|state| state.consecutive_failures <= 1);
-        let decision = if ambiguous { DecisionKind::Repeats } else { DecisionKind::Postponed };
+        let target_up = self
+            .target_states
+            .get(target)
+            .is_some_and(|state| state.consecutive_failures <= 1);
+        let decision = if ambiguous {
+            DecisionKind::Repeats
+        } else {
+            DecisionKind::Postponed
+        };
         record_for_groups(context, notification, decision, reason);
         self.update_groups(context.policy, notification, |group, _| {
             let delivery = group.delivery_state_mut(target);
@@ -170,7 +261,9 @@ impl State {
             }
             let failures = &mut delivery.failures;
             failures.count = failures.count.saturating_add(1);
-            failures.while_target_up = failures.while_target_up.saturating_add(u32::from(target_up));
+            failures.while_target_up = failures
+                .while_target_up
+                .saturating_add(u32::from(target_up));
             failures.last_failed_at = Some(context.at);
             failures.reason = Some(reason.to_owned());
             let wait = retry::message_wait(notification.can, failures, &notification.attempt);
@@ -179,8 +272,9 @@ impl State {
         });
     }
 
-    /// The target will never accept this message. Before it is given up, a digest is split into single messages, and a main
-    /// message is reduced to its first line, because one bad character must not suppress everything.
+    /// The target will never accept this message. Before it is given up, a digest is split into
+    /// single messages, and a main message is reduced to its first line, because one bad character
+    /// must not suppress everything.
     fn refused(&mut self, context: &mut Context<'_>, notification: &Notification, reason: &str) {
         let target = &notification.attempt.target;
         let is_digest = notification.groups.len() > 1;
@@ -188,13 +282,23 @@ impl State {
             for notified in &notification.groups {
                 if notification.announces() {
                     let policy = context.policy;
-                    let retry_at = self.knows_unknown.then(|| context.at.after(retry::REFUSED_CRITICAL));
+                    let retry_at = self
+                        .knows_unknown
+                        .then(|| context.at.after(retry::REFUSED_CRITICAL));
                     self.update_group(policy, &notified.group, |group| {
                         group.fall_back(notified, policy);
-                        retry_at.into_iter().for_each(|at| group.retry_refused_at(at));
+                        retry_at
+                            .into_iter()
+                            .for_each(|at| group.retry_refused_at(at));
                     });
                 }
-                self.dead_letter(context, &notified.group, target, reason, notification.is_edit());
+                self.dead_letter(
+                    context,
+                    &notified.group,
+                    target,
+                    reason,
+                    notification.is_edit(),
+                );
             }
             return;
         }
@@ -213,22 +317,38 @@ impl State {
     fn message_deleted(&mut self, context: &mut Context<'_>, notification: &Notification) {
         let target = &notification.attempt.target;
         for notified in &notification.groups {
-            let decision = context.log.record(DecisionKind::MessageDeleted, "the message no longer exists");
+            let decision = context
+                .log
+                .record(DecisionKind::MessageDeleted, "the message no longer exists");
             decision.group(&notified.group).target(target).alerts([]);
         }
         let is_pair = context.policy.is_pair();
         self.update_groups(context.policy, notification, |group, _| {
             let delivery = group.delivery_state_mut(target);
-            delivery.deleted_message = delivery.main_message.take().map(|message| message.id).filter(|_| is_pair);
+            delivery.deleted_message = delivery
+                .main_message
+                .take()
+                .map(|message| message.id)
+                .filter(|_| is_pair);
         });
     }
 }
 
 /// Records the same decision for each group of a notification.
-fn record_for_groups(context: &mut Context<'_>, notification: &Notification, kind: DecisionKind, reason: &str) {
+fn record_for_groups(
+    context: &mut Context<'_>,
+    notification: &Notification,
+    kind: DecisionKind,
+    reason: &str,
+) {
     for notified in &notification.groups {
-        let decision = context.log.record(kind, format!("attempt {}: {reason}", notification.attempt));
-        decision.group(&notified.group).target(&notification.attempt.target).alerts([]);
+        let decision = context
+            .log
+            .record(kind, format!("attempt {}: {reason}", notification.attempt));
+        decision
+            .group(&notified.group)
+            .target(&notification.attempt.target)
+            .alerts([]);
     }
 }
 
@@ -248,18 +368,22 @@ impl TargetState {
 }
 
 impl Group {
-    /// A new message was refused for good. Unless another target has announced it, the fallbacks get the rest of the episode.
+    /// A new message was refused for good. Unless another target has announced it, the fallbacks
+    /// get the rest of the episode.
     fn fall_back(&mut self, refused: &NotifiedGroup, policy: &Policy) {
-        let mut heard = self
-            .delivery_states
-            .iter()
-            .filter(|(name, _)| policy.targets.get(name).is_some_and(|target| !target.silent));
+        let mut heard = self.delivery_states.iter().filter(|(name, _)| {
+            policy
+                .targets
+                .get(name)
+                .is_some_and(|target| !target.silent)
+        });
         if !heard.any(|(_, delivery)| delivery.announced_revision >= refused.revision) {
             self.fallbacks.clear();
         }
     }
 
-    /// Records what the target has received. `message` is the new or edited message, if it can be edited.
+    /// Records what the target has received. `message` is the new or edited message, if it can be
+    /// edited.
     fn record_delivery(
         &mut self,
         at: Timestamp,
@@ -277,8 +401,11 @@ impl Group {
             return;
         }
         // A digest of new alerts does not replace the edit of a main message.
-        let needs_edit =
-            delivery.main_message.is_some() && matches!(notification.kind, Kind::Digest(Digest::Storm | Digest::Held));
+        let needs_edit = delivery.main_message.is_some()
+            && matches!(
+                notification.kind,
+                Kind::Digest(Digest::Storm | Digest::Held)
+            );
         if notification.is_complete() && !needs_edit {
             delivery.sent_revision = delivery.sent_revision.max(notified.revision);
         }
@@ -310,7 +437,9 @@ impl Group {
         }
         // A digest has a subject of its own, so it cannot begin the thread of one group.
         if notification.can.thread && !matches!(notification.kind, Kind::Digest(_)) {
-            delivery.thread_root.get_or_insert_with(|| notification.seed.clone());
+            delivery
+                .thread_root
+                .get_or_insert_with(|| notification.seed.clone());
         }
         if notification.main_message {
             delivery.main_message = message;
@@ -321,10 +450,14 @@ impl Group {
 impl Notification {
     /// Whether it is an edit, or a silent message in the place of one.
     const fn is_edit(&self) -> bool {
-        matches!(self.kind, Kind::Edit | Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes))
+        matches!(
+            self.kind,
+            Kind::Edit | Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes)
+        )
     }
 
-    /// Whether it only says that data is missing or back. That announces no alert, and does not postpone a reminder.
+    /// Whether it only says that data is missing or back. That announces no alert, and does not
+    /// postpone a reminder.
     fn is_about_data(&self) -> bool {
         self.kind == Kind::Data || (self.kind == Kind::Digest(Digest::Changes) && !self.can.edit)
     }
@@ -334,6 +467,9 @@ impl Notification {
         !self.can.edit
             || self.main_message
             || self.edits.is_some()
-            || matches!(self.kind, Kind::Digest(_) | Kind::ResolvedLate | Kind::Resolved)
+            || matches!(
+                self.kind,
+                Kind::Digest(_) | Kind::ResolvedLate | Kind::Resolved
+            )
     }
 }

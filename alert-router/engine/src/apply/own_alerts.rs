@@ -1,5 +1,6 @@
-//! Alerts about the router's own state: unreadable webhooks, stopped targets, a full table of groups, and those of `silence` and
-//! `partner`. They are processed like the alerts of a webhook. No sender repeats them, so a timer repeats the critical ones.
+//! Alerts about the router's own state: unreadable webhooks, stopped targets, a full table of
+//! groups, and those of `silence` and `partner`. They are processed like the alerts of a webhook.
+//! No sender repeats them, so a timer repeats the critical ones.
 
 use std::time::Duration;
 
@@ -20,9 +21,19 @@ const REPEAT: Duration = Duration::from_secs(3600);
 
 /// An own alert is sent to every target but the one that it is about.
 pub(super) fn route(labels: &Labels, policy: &Policy) -> RouteMatch {
-    let about = labels.get("about").and_then(|about| about.strip_prefix(TARGET));
-    let targets = policy.targets.keys().filter(|target| Some(target.0.as_str()) != about);
-    RouteMatch { targets: targets.cloned().collect(), fallback: None, reminder: None, quiet_hours: None }
+    let about = labels
+        .get("about")
+        .and_then(|about| about.strip_prefix(TARGET));
+    let targets = policy
+        .targets
+        .keys()
+        .filter(|target| Some(target.0.as_str()) != about);
+    RouteMatch {
+        targets: targets.cloned().collect(),
+        fallback: None,
+        reminder: None,
+        quiet_hours: None,
+    }
 }
 
 /// One alert about the router's own state.
@@ -44,10 +55,20 @@ pub(super) struct OwnAlert<'a> {
 impl OwnAlert<'_> {
     fn alert(&self, status: Status, context: &Context<'_>) -> Alert {
         let (at, action) = (context.at, context.commands.replace(&self.action));
-        let texts = [("summary", &*self.summary), ("action", &action), ("over", &self.resolved)];
-        let texts = texts.into_iter().chain(self.description.map(|text| ("description", text)));
+        let texts = [
+            ("summary", &*self.summary),
+            ("action", &action),
+            ("over", &self.resolved),
+        ];
+        let texts = texts
+            .into_iter()
+            .chain(self.description.map(|text| ("description", text)));
         let texts = texts.chain(self.host.map(|host| ("nodes", host)));
-        let labels = [("alertname", self.name), ("severity", self.severity.as_str()), ("about", &self.about)];
+        let labels = [
+            ("alertname", self.name),
+            ("severity", self.severity.as_str()),
+            ("about", &self.about),
+        ];
         Alert {
             status,
             fingerprint: hash([self.name, &self.about]),
@@ -61,7 +82,10 @@ impl OwnAlert<'_> {
 }
 
 fn to_labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels {
-    pairs.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    pairs
+        .into_iter()
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .collect()
 }
 
 fn webhooks_unreadable<'a>(sender: &str, reason: &'a str) -> OwnAlert<'a> {
@@ -70,7 +94,8 @@ fn webhooks_unreadable<'a>(sender: &str, reason: &'a str) -> OwnAlert<'a> {
         severity: Severity::Warning,
         about: format!("unreadable/{sender}"),
         summary: format!("{sender} sends alerts that cannot be read. Look at the sender: {reason}"),
-        action: "Compare the sender's webhook settings with docs; the bytes are kept in quarantine".to_owned(),
+        action: "Compare the sender's webhook settings with docs; the bytes are kept in quarantine"
+            .to_owned(),
         resolved: format!("alerts from {sender} can be read again"),
         description: Some(reason),
         host: None,
@@ -82,8 +107,11 @@ fn table_full(groups: usize) -> OwnAlert<'static> {
         name: "RouterFull",
         severity: Severity::Critical,
         about: "full".to_owned(),
-        summary: format!("alert router is full: {groups} groups of alerts fire, new ones wait in Alertmanager"),
-        action: "In Alertmanager, silence what repeats, or group by fewer labels (`group_by`)".to_owned(),
+        summary: format!(
+            "alert router is full: {groups} groups of alerts fire, new ones wait in Alertmanager"
+        ),
+        action: "In Alertmanager, silence what repeats, or group by fewer labels (`group_by`)"
+            .to_owned(),
         resolved: "alert router has room for new alerts again".to_owned(),
         description: None,
         host: None,
@@ -109,7 +137,9 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
         severity: Severity::Info,
         about: format!("maintenance/{host}"),
         summary: format!("{host}: maintenance until {until}, its alerts are held back"),
-        action: format!("If nobody works on it, end this with `gjallarhorn-router maintenance {host} 0s`"),
+        action: format!(
+            "If nobody works on it, end this with `gjallarhorn-router maintenance {host} 0s`"
+        ),
         resolved: format!("{host}: maintenance ended"),
         description: None,
         host: None,
@@ -117,60 +147,110 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
 }
 
 impl State {
-    /// Processes an own alert as if it had arrived in a webhook. The end of one that does not fire is ignored.
-    pub(super) fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
+    /// Processes an own alert as if it had arrived in a webhook. The end of one that does not fire
+    /// is ignored.
+    pub(super) fn receive_own_alert(
+        &mut self,
+        context: &mut Context<'_>,
+        own_alert: &OwnAlert<'_>,
+        status: Status,
+    ) {
         let mut alert = own_alert.alert(status, context);
-        match self.own_group(&own_alert.about).and_then(|(_, group)| group.firing().next()) {
+        match self
+            .own_group(&own_alert.about)
+            .and_then(|(_, group)| group.firing().next())
+        {
             Some(firing) => alert.starts_at = firing.key.starts_at,
             None if status == Status::Resolved => return,
             None => {}
         }
         let group_key = own_alert.about.clone();
-        let webhook = Webhook { group_key, status, alerts: vec![alert], ..Webhook::default() };
+        let webhook = Webhook {
+            group_key,
+            status,
+            alerts: vec![alert],
+            ..Webhook::default()
+        };
         let received = ReceivedWebhook {
             source: OWN_SOURCE,
             delivery: &DeliveryId::default(),
             webhook: &webhook,
             is_inferred: false,
         };
-        self.receive_alerts(context, &received, &webhook.alerts.iter().collect::<Vec<_>>());
+        self.receive_alerts(
+            context,
+            &received,
+            &webhook.alerts.iter().collect::<Vec<_>>(),
+        );
     }
 
     /// The group of the own alerts with this label `about`.
     pub(super) fn own_group(&self, about: &str) -> Option<(&GroupId, &Group)> {
         let id = GroupId(hash([OWN_SOURCE, "", about]));
-        self.groups.get_key_value(&id).or_else(|| self.groups.get_key_value(self.aliases.get(&id)?))
+        self.groups
+            .get_key_value(&id)
+            .or_else(|| self.groups.get_key_value(self.aliases.get(&id)?))
     }
 
     /// The groups of critical own alerts, each with the time at which it is repeated.
-    pub(super) fn own_repeats<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = (&'a GroupId, Timestamp)> {
-        let own = self.index.own_alerts.iter().filter_map(|id| self.groups.get_key_value(id));
-        own.filter(|(_, group)| group.open && group.severity() == Severity::Critical).map(|(id, group)| {
-            let reminder = group.next_reminder_at(policy).filter(|due| *due > group.last_webhook_at);
-            let latest = group.last_webhook_at.after(REPEAT);
-            (id, reminder.map_or(latest, |due| due.min(latest)))
-        })
+    pub(super) fn own_repeats<'a>(
+        &'a self,
+        policy: &'a Policy,
+    ) -> impl Iterator<Item = (&'a GroupId, Timestamp)> {
+        let own = self
+            .index
+            .own_alerts
+            .iter()
+            .filter_map(|id| self.groups.get_key_value(id));
+        own.filter(|(_, group)| group.open && group.severity() == Severity::Critical)
+            .map(|(id, group)| {
+                let reminder = group
+                    .next_reminder_at(policy)
+                    .filter(|due| *due > group.last_webhook_at);
+                let latest = group.last_webhook_at.after(REPEAT);
+                (id, reminder.map_or(latest, |due| due.min(latest)))
+            })
     }
 
     /// Repeats the own alerts for which it is time, as Alertmanager repeats others.
     pub(super) fn repeat_own_alerts(&mut self, context: &mut Context<'_>) {
-        let due = self.own_repeats(context.policy).filter(|(_, due)| *due <= context.at);
+        let due = self
+            .own_repeats(context.policy)
+            .filter(|(_, due)| *due <= context.at);
         for id in due.map(|(id, _)| id.clone()).collect::<Vec<GroupId>>() {
             self.update_group(context.policy, &id, |group| {
                 group.last_webhook_at = context.at;
                 group.remind_if_due(context, &id, "it still fires");
             });
-            if let Some(sender) = self.groups.get(&id).and_then(Group::silent_sender).map(str::to_owned) {
+            if let Some(sender) = self
+                .groups
+                .get(&id)
+                .and_then(Group::silent_sender)
+                .map(str::to_owned)
+            {
                 self.describe_silence(context, &sender);
             }
         }
     }
 
     /// Says until when a host is under maintenance, or with `None` that it no longer is.
-    pub(super) fn announce_maintenance(&mut self, context: &mut Context<'_>, host: &str, until: Option<Timestamp>) {
+    pub(super) fn announce_maintenance(
+        &mut self,
+        context: &mut Context<'_>,
+        host: &str,
+        until: Option<Timestamp>,
+    ) {
         if self.knows_unknown {
-            let time = day_and_time(until.unwrap_or(context.at), context.at, &context.policy.zone);
-            let status = if until.is_some() { Status::Firing } else { Status::Resolved };
+            let time = day_and_time(
+                until.unwrap_or(context.at),
+                context.at,
+                &context.policy.zone,
+            );
+            let status = if until.is_some() {
+                Status::Firing
+            } else {
+                Status::Resolved
+            };
             self.receive_own_alert(context, &maintenance(host, &time), status);
         }
     }
@@ -178,24 +258,50 @@ impl State {
     /// A webhook about a new group was refused, because the table of groups is full.
     pub(crate) fn report_full_table(&mut self, context: &mut Context<'_>) {
         self.table_full = true;
-        let reason = format!("a new group was refused, because {} are open; the sender tries again", self.groups.len());
+        let reason = format!(
+            "a new group was refused, because {} are open; the sender tries again",
+            self.groups.len()
+        );
         context.log.record(DecisionKind::Dropped, reason);
-        self.receive_own_alert(context, &table_full(context.policy.bounds.groups), Status::Firing);
+        self.receive_own_alert(
+            context,
+            &table_full(context.policy.bounds.groups),
+            Status::Firing,
+        );
     }
 
     /// Ends the alert about the full table if there is room again.
     pub(super) fn end_full_table(&mut self, context: &mut Context<'_>) {
         if self.table_full && self.has_room_for_group(context.policy) {
             self.table_full = false;
-            context.log.record(DecisionKind::Closed, "there is room for new groups again");
-            self.receive_own_alert(context, &table_full(context.policy.bounds.groups), Status::Resolved);
+            context
+                .log
+                .record(DecisionKind::Closed, "there is room for new groups again");
+            self.receive_own_alert(
+                context,
+                &table_full(context.policy.bounds.groups),
+                Status::Resolved,
+            );
         }
     }
 
     /// A body was received that is not a webhook.
-    pub(crate) fn unreadable(&mut self, context: &mut Context<'_>, source: &str, id: &DeliveryId, reason: &str) {
-        context.log.record(DecisionKind::Unreadable, format!("delivery {id} from {source}: {reason}"));
-        self.receive_own_alert(context, &webhooks_unreadable(source, reason), Status::Firing);
+    pub(crate) fn unreadable(
+        &mut self,
+        context: &mut Context<'_>,
+        source: &str,
+        id: &DeliveryId,
+        reason: &str,
+    ) {
+        context.log.record(
+            DecisionKind::Unreadable,
+            format!("delivery {id} from {source}: {reason}"),
+        );
+        self.receive_own_alert(
+            context,
+            &webhooks_unreadable(source, reason),
+            Status::Firing,
+        );
     }
 
     /// Ends the alert about unreadable webhooks of a sender.
@@ -204,20 +310,47 @@ impl State {
     }
 
     /// Reports that a target was stopped.
-    pub(super) fn report_stopped_target(&mut self, context: &mut Context<'_>, target: &TargetName, reason: &str) {
-        context.log.record(DecisionKind::TargetStopped, reason).target(target).alerts([]);
+    pub(super) fn report_stopped_target(
+        &mut self,
+        context: &mut Context<'_>,
+        target: &TargetName,
+        reason: &str,
+    ) {
+        context
+            .log
+            .record(DecisionKind::TargetStopped, reason)
+            .target(target)
+            .alerts([]);
         self.receive_own_alert(context, &target_stopped(target, reason), Status::Firing);
     }
 
-    /// Ends the alerts about stopped targets that are no longer in the configuration. That is no recovery.
-    pub(super) fn forget_stopped_targets(&mut self, context: &mut Context<'_>, configured: &[TargetName]) {
-        let removed = self.target_states.iter_mut().filter(|(name, _)| !configured.contains(name));
-        let stopped = removed.filter_map(|(name, state)| state.stop_reason.take().map(|_| format!("{TARGET}{name}")));
+    /// Ends the alerts about stopped targets that are no longer in the configuration. That is no
+    /// recovery.
+    pub(super) fn forget_stopped_targets(
+        &mut self,
+        context: &mut Context<'_>,
+        configured: &[TargetName],
+    ) {
+        let removed = self
+            .target_states
+            .iter_mut()
+            .filter(|(name, _)| !configured.contains(name));
+        let stopped = removed.filter_map(|(name, state)| {
+            state.stop_reason.take().map(|_| format!("{TARGET}{name}"))
+        });
         let stopped: Vec<String> = stopped.collect();
-        let ids: Vec<GroupId> = stopped.iter().filter_map(|about| Some(self.own_group(about)?.0.clone())).collect();
+        let ids: Vec<GroupId> = stopped
+            .iter()
+            .filter_map(|about| Some(self.own_group(about)?.0.clone()))
+            .collect();
         let at = context.at;
         self.judge(context, &ids, |alert, doubts| {
-            doubts.end(alert, (Ending::Removed, at), "the target is no longer in the configuration", at);
+            doubts.end(
+                alert,
+                (Ending::Removed, at),
+                "the target is no longer in the configuration",
+                at,
+            );
         });
     }
 
@@ -230,10 +363,22 @@ impl State {
     }
 
     /// Ends the alert about a stopped target. Does nothing if the target was not stopped.
-    pub(super) fn end_stopped_target(&mut self, context: &mut Context<'_>, target: &TargetName, reason: &str) {
-        let stop_reason = self.target_states.get_mut(target).and_then(|target_state| target_state.stop_reason.take());
+    pub(super) fn end_stopped_target(
+        &mut self,
+        context: &mut Context<'_>,
+        target: &TargetName,
+        reason: &str,
+    ) {
+        let stop_reason = self
+            .target_states
+            .get_mut(target)
+            .and_then(|target_state| target_state.stop_reason.take());
         if stop_reason.is_some() {
-            context.log.record(DecisionKind::TargetResumed, reason).target(target).alerts([]);
+            context
+                .log
+                .record(DecisionKind::TargetResumed, reason)
+                .target(target)
+                .alerts([]);
             self.receive_own_alert(context, &target_stopped(target, ""), Status::Resolved);
         }
     }

@@ -4,7 +4,9 @@ use super::Context;
 use super::own_alerts::OwnAlert;
 use crate::decision::DecisionKind;
 use crate::ending::Ending;
-use crate::learned::{Acknowledgement, End, GroupAt, Learned, MaintenanceOrder, Told, What, next_version};
+use crate::learned::{
+    Acknowledgement, End, GroupAt, Learned, MaintenanceOrder, Told, What, next_version,
+};
 use crate::names::GroupId;
 use crate::policy::{PARTNER_DOWN, PartnerRole, Policy, Severity};
 use crate::state::target::Failures;
@@ -23,7 +25,9 @@ fn partner_down<'a>(name: &'a str, reason: &'a str, policy: &Policy) -> OwnAlert
         severity: Severity::Critical,
         about: format!("partner/{name}"),
         summary: format!("{name}: alert router does not answer, {consequence}. Check the machine"),
-        action: format!("Check the power and the network of {name}. If it runs: `systemctl status gjallarhorn-router`"),
+        action: format!(
+            "Check the power and the network of {name}. If it runs: `systemctl status gjallarhorn-router`"
+        ),
         resolved: format!("{name}: alert router answers again"),
         description: Some(reason),
         host: Some(name),
@@ -34,32 +38,82 @@ impl State {
     /// The partner answers.
     pub(super) fn partner_seen(&mut self, context: &mut Context<'_>, name: &str) {
         self.partner.seen = Some(name.to_owned());
-        context.log.record(DecisionKind::SenderBack, format!("the partner {name} answers"));
-        self.receive_own_alert(context, &partner_down(name, "", context.policy), Status::Resolved);
+        context.log.record(
+            DecisionKind::SenderBack,
+            format!("the partner {name} answers"),
+        );
+        self.receive_own_alert(
+            context,
+            &partner_down(name, "", context.policy),
+            Status::Resolved,
+        );
     }
 
     /// The partner has not answered for too long.
     pub(super) fn partner_down(&mut self, context: &mut Context<'_>, name: &str, reason: &str) {
-        context.log.record(DecisionKind::SenderSilent, format!("the partner {name} does not answer: {reason}"));
-        self.receive_own_alert(context, &partner_down(name, reason, context.policy), Status::Firing);
+        context.log.record(
+            DecisionKind::SenderSilent,
+            format!("the partner {name} does not answer: {reason}"),
+        );
+        self.receive_own_alert(
+            context,
+            &partner_down(name, reason, context.policy),
+            Status::Firing,
+        );
     }
 
     /// Ends the alert about a partner that is no longer in the configuration. That is no recovery.
     pub(super) fn forget_other_partners(&mut self, context: &mut Context<'_>) {
-        let (at, name) = (context.at, context.policy.partner.as_ref().map(|partner| partner.name.as_str()));
-        let is_other = |group: &Group| group.firing().any(|alert| alert.annotations.get("nodes") != name);
-        let others: Vec<GroupId> =
-            self.alerts_about_partner().filter(|(_, group)| is_other(group)).map(|(id, _)| id.clone()).collect();
+        let (at, name) = (
+            context.at,
+            context
+                .policy
+                .partner
+                .as_ref()
+                .map(|partner| partner.name.as_str()),
+        );
+        let is_other = |group: &Group| {
+            group
+                .firing()
+                .any(|alert| alert.annotations.get("nodes") != name)
+        };
+        let others: Vec<GroupId> = self
+            .alerts_about_partner()
+            .filter(|(_, group)| is_other(group))
+            .map(|(id, _)| id.clone())
+            .collect();
         self.judge(context, &others, |alert, doubts| {
-            doubts.end(alert, (Ending::Removed, at), "it is no longer the partner", at);
+            doubts.end(
+                alert,
+                (Ending::Removed, at),
+                "it is no longer the partner",
+                at,
+            );
         });
     }
 
     /// Keeps what a person has said about a host, for the partner.
-    pub(super) fn order_maintenance(&mut self, context: &mut Context<'_>, host: &str, until: Timestamp) {
+    pub(super) fn order_maintenance(
+        &mut self,
+        context: &mut Context<'_>,
+        host: &str,
+        until: Timestamp,
+    ) {
         if context.policy.is_pair() {
-            let newest = self.partner.orders.values().map(|order| order.version).max().unwrap_or(0);
-            self.partner.record(host, MaintenanceOrder { version: next_version(newest, context.at), until });
+            let newest = self
+                .partner
+                .orders
+                .values()
+                .map(|order| order.version)
+                .max()
+                .unwrap_or(0);
+            self.partner.record(
+                host,
+                MaintenanceOrder {
+                    version: next_version(newest, context.at),
+                    until,
+                },
+            );
         }
         self.maintain(context, host, until);
     }
@@ -67,13 +121,30 @@ impl State {
     /// Applies what was learned. A group that has changed since it was compared is compared again.
     pub(super) fn learn(&mut self, context: &mut Context<'_>, learned: &Learned) {
         let is_same = |state: &State, at: &GroupAt| {
-            state.groups.get(&at.id).is_some_and(|group| (group.episode, group.revision) == (at.episode, at.revision))
+            state
+                .groups
+                .get(&at.id)
+                .is_some_and(|group| (group.episode, group.revision) == (at.episode, at.revision))
         };
-        let told: Vec<_> = learned.told.iter().filter(|(at, _)| is_same(self, at)).collect();
-        let ended: Vec<_> = learned.ended.iter().filter(|(at, _)| is_same(self, at)).collect();
-        let acknowledged: Vec<_> = learned.acknowledged.iter().filter(|(at, _)| is_same(self, at)).collect();
+        let told: Vec<_> = learned
+            .told
+            .iter()
+            .filter(|(at, _)| is_same(self, at))
+            .collect();
+        let ended: Vec<_> = learned
+            .ended
+            .iter()
+            .filter(|(at, _)| is_same(self, at))
+            .collect();
+        let acknowledged: Vec<_> = learned
+            .acknowledged
+            .iter()
+            .filter(|(at, _)| is_same(self, at))
+            .collect();
         for (at, told) in told {
-            self.update_group(context.policy, &at.id, |group| group.record_told(context, at, told));
+            self.update_group(context.policy, &at.id, |group| {
+                group.record_told(context, at, told)
+            });
         }
         for (at, acknowledgement) in acknowledged {
             self.learn_acknowledgement(context, &at.id, *acknowledgement);
@@ -89,7 +160,12 @@ impl State {
         }
     }
 
-    fn learn_acknowledgement(&mut self, context: &mut Context<'_>, id: &GroupId, theirs: Acknowledgement) {
+    fn learn_acknowledgement(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        theirs: Acknowledgement,
+    ) {
         let mut has_changed = false;
         self.update_group(context.policy, id, |group| {
             has_changed = group.is_acknowledged() != theirs.since.is_some();
@@ -98,7 +174,11 @@ impl State {
             group.acknowledgement_version = theirs.version;
         });
         if has_changed {
-            let text = if theirs.since.is_some() { "somebody is on it" } else { "nobody is on it any more" };
+            let text = if theirs.since.is_some() {
+                "somebody is on it"
+            } else {
+                "nobody is on it any more"
+            };
             self.record_step(context, id, DecisionKind::Acknowledged, text.to_owned());
         }
     }
@@ -108,7 +188,12 @@ impl State {
         self.judge(context, std::slice::from_ref(id), |alert, doubts| {
             // Without data, only a person can have closed it.
             alert.certainty_mut().by_person = end.ending == Ending::Removed && alert.is_unknown();
-            doubts.end(alert, (end.ending, end.at), "the partner has seen its end", at);
+            doubts.end(
+                alert,
+                (end.ending, end.at),
+                "the partner has seen its end",
+                at,
+            );
         });
     }
 }
@@ -116,19 +201,43 @@ impl State {
 impl Group {
     /// Records the partner's notification as if this router had sent it.
     fn record_told(&mut self, context: &mut Context<'_>, at: &GroupAt, told: &Told) {
-        let Told { target, what, sent_at, message, thread_root } = told;
-        let sent_revision = self.delivery_state(target).map_or(0, |delivery| delivery.sent_revision);
+        let Told {
+            target,
+            what,
+            sent_at,
+            message,
+            thread_root,
+        } = told;
+        let sent_revision = self
+            .delivery_state(target)
+            .map_or(0, |delivery| delivery.sent_revision);
         let alerts = self.unsent_alerts(sent_revision);
         let reason = format!("the partner has sent it: {}", what.description());
-        context.log.record(DecisionKind::Delivered, reason).group(&at.id).target(target).alerts(alerts);
-        let can_edit = context.policy.targets.get(target).is_some_and(|target| target.can.edit);
-        let (open, peak_severity, unknown) = (self.open, self.peak_severity, self.unknown_since().is_some());
+        context
+            .log
+            .record(DecisionKind::Delivered, reason)
+            .group(&at.id)
+            .target(target)
+            .alerts(alerts);
+        let can_edit = context
+            .policy
+            .targets
+            .get(target)
+            .is_some_and(|target| target.can.edit);
+        let (open, peak_severity, unknown) = (
+            self.open,
+            self.peak_severity,
+            self.unknown_since().is_some(),
+        );
         let delivery = self.delivery_state_mut(target);
         (delivery.failures, delivery.given_up) = (Failures::default(), false);
         delivery.thread_root = delivery.thread_root.take().or_else(|| thread_root.clone());
         delivery.main_message = delivery.main_message.take().or_else(|| message.clone());
         match *what {
-            What::Announcement { severity, is_outdated } => {
+            What::Announcement {
+                severity,
+                is_outdated,
+            } => {
                 if sent_revision == 0 || !can_edit || severity == Severity::Info {
                     delivery.sent_revision = at.revision;
                 }
@@ -141,8 +250,12 @@ impl Group {
                 }
             }
             What::Message => {}
-            What::Content => (delivery.sent_revision, delivery.shows_unknown) = (at.revision, unknown),
-            What::Data { unknown } => (delivery.shows_unknown, delivery.data_sent_at) = (unknown, Some(context.at)),
+            What::Content => {
+                (delivery.sent_revision, delivery.shows_unknown) = (at.revision, unknown)
+            }
+            What::Data { unknown } => {
+                (delivery.shows_unknown, delivery.data_sent_at) = (unknown, Some(context.at))
+            }
             What::End => {
                 (delivery.sent_revision, delivery.announced_revision) = (at.revision, at.revision);
                 delivery.sent_severity = delivery.sent_severity.max(Some(peak_severity));

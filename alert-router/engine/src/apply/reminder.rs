@@ -1,4 +1,5 @@
-//! Decides when a reminder is due: after a repeated webhook, or because nobody has heard of a critical alert.
+//! Decides when a reminder is due: after a repeated webhook, or because nobody has heard of a
+//! critical alert.
 
 use std::time::Duration;
 
@@ -16,20 +17,33 @@ use crate::time::Timestamp;
 const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
 
 impl Group {
-    /// Makes a reminder due when a webhook repeats the group and the interval has passed since the last message.
-    /// `webhook_reason` is why the sender has sent the webhook, or empty.
+    /// Makes a reminder due when a webhook repeats the group and the interval has passed since the
+    /// last message. `webhook_reason` is why the sender has sent the webhook, or empty.
     ///
-    /// Without a webhook there is no reminder, because the alert may be silenced. A tenth of the interval is tolerated, because
-    /// the sender counts from its own first webhook, which was a little earlier.
-    pub(super) fn remind_if_due(&mut self, context: &mut Context<'_>, id: &GroupId, webhook_reason: &str) {
+    /// Without a webhook there is no reminder, because the alert may be silenced. A tenth of the
+    /// interval is tolerated, because the sender counts from its own first webhook, which was a
+    /// little earlier.
+    pub(super) fn remind_if_due(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        webhook_reason: &str,
+    ) {
         let (at, policy) = (context.at, context.policy);
-        self.acknowledged_at.take_if(|since| at.since(*since) >= ACKNOWLEDGED);
-        let is_dropped = |alert: &TrackedAlert| policy.routes.can_drop() && policy.drops(&alert.labels.to_labels());
-        let still_reported =
-            self.uninhibited().any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
+        self.acknowledged_at
+            .take_if(|since| at.since(*since) >= ACKNOWLEDGED);
+        let is_dropped = |alert: &TrackedAlert| {
+            policy.routes.can_drop() && policy.drops(&alert.labels.to_labels())
+        };
+        let still_reported = self
+            .uninhibited()
+            .any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
         let severity = self.severity();
-        let may_remind = self.open && still_reported && severity > Severity::Info && !self.is_acknowledged();
-        let Some(last_message) = self.last_message_at().filter(|_| may_remind) else { return };
+        let may_remind =
+            self.open && still_reported && severity > Severity::Info && !self.is_acknowledged();
+        let Some(last_message) = self.last_message_at().filter(|_| may_remind) else {
+            return;
+        };
         let interval = self.interval(policy);
         let elapsed = at.since(last_message);
         let is_quiet = severity < Severity::Critical && self.quiet_until(at, policy).is_some();
@@ -37,12 +51,21 @@ impl Group {
             return;
         }
         self.remind(at);
-        let why = if webhook_reason.is_empty() { "the sender repeats it" } else { webhook_reason };
+        let why = if webhook_reason.is_empty() {
+            "the sender repeats it"
+        } else {
+            webhook_reason
+        };
         let reason = format!("the last message was {} ago, and {why}", duration(elapsed));
-        context.log.record(DecisionKind::Reminded, reason).group(id).alerts([]);
+        context
+            .log
+            .record(DecisionKind::Reminded, reason)
+            .group(id)
+            .alerts([]);
     }
 
-    /// When [`Group::remind_if_due`] should be asked next, if nothing repeats the group; `None` before its first message.
+    /// When [`Group::remind_if_due`] should be asked next, if nothing repeats the group; `None`
+    /// before its first message.
     pub(super) fn next_reminder_at(&self, policy: &Policy) -> Option<Timestamp> {
         let acknowledged = self.acknowledged_at.filter(|_| self.is_acknowledged());
         let due = self.last_message_at()?.after(self.interval(policy));
@@ -50,12 +73,19 @@ impl Group {
     }
 
     fn last_message_at(&self) -> Option<Timestamp> {
-        let deliveries = self.delivery_states.values().filter(|delivery| delivery.episode == self.episode);
-        deliveries.filter_map(|delivery| delivery.sent_at).chain(self.reminded_at).max()
+        let deliveries = self
+            .delivery_states
+            .values()
+            .filter(|delivery| delivery.episode == self.episode);
+        deliveries
+            .filter_map(|delivery| delivery.sent_at)
+            .chain(self.reminded_at)
+            .max()
     }
 
     fn interval(&self, policy: &Policy) -> Duration {
-        self.reminder_interval.unwrap_or_else(|| policy.reminders.interval(self.severity()))
+        self.reminder_interval
+            .unwrap_or_else(|| policy.reminders.interval(self.severity()))
     }
 
     fn remind(&mut self, at: Timestamp) {
@@ -63,9 +93,12 @@ impl Group {
         (self.reminder_revision, self.reminded_at) = (self.revision, Some(at));
     }
 
-    /// A message was refused for good. If it was about a critical alert, that is reviewed at `retry_at`.
+    /// A message was refused for good. If it was about a critical alert, that is reviewed at
+    /// `retry_at`.
     pub(super) fn retry_refused_at(&mut self, retry_at: Timestamp) {
-        let critical = self.uninhibited().filter(|alert| alert.severity == Severity::Critical);
+        let critical = self
+            .uninhibited()
+            .filter(|alert| alert.severity == Severity::Critical);
         if let Some(revision) = critical.map(|alert| alert.fired_revision).max() {
             self.refused = Some(Refused { revision, retry_at });
             self.review_at = self.review_at.into_iter().chain([retry_at]).min();
@@ -74,19 +107,32 @@ impl Group {
 
     /// Makes a reminder due if no target has accepted what one refused.
     pub(super) fn remind_if_refused(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let Some(refused) = self.refused.take_if(|refused| refused.retry_at <= context.at) else { return };
+        let Some(refused) = self
+            .refused
+            .take_if(|refused| refused.retry_at <= context.at)
+        else {
+            return;
+        };
         let is_unheard = self.heard_revision < refused.revision && !self.is_acknowledged();
         if !self.open || self.severity() < Severity::Critical || !is_unheard {
             return;
         }
-        if let Some(Suppression::Silenced(until)) = self.suppression.filter(|silence| silence.lasts(context.at)) {
-            self.refused = Some(Refused { retry_at: until, ..refused });
+        if let Some(Suppression::Silenced(until)) =
+            self.suppression.filter(|silence| silence.lasts(context.at))
+        {
+            self.refused = Some(Refused {
+                retry_at: until,
+                ..refused
+            });
             return;
         }
         self.remind(context.at);
         context
             .log
-            .record(DecisionKind::Reminded, "it was refused, and no target has accepted it")
+            .record(
+                DecisionKind::Reminded,
+                "it was refused, and no target has accepted it",
+            )
             .group(id)
             .alerts([]);
     }

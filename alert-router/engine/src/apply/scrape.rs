@@ -15,7 +15,10 @@ impl TrackedAlert {
     /// Whether only the state of its scrape target tells a recovery from missing data.
     pub(super) fn depends_on_scrape(&self) -> bool {
         let has_label = |name: &str| self.labels.get(name).is_some_and(|value| !value.is_empty());
-        let is_of_kubernetes = self.labels.get("alertname").is_some_and(|name| name.starts_with("Kube"));
+        let is_of_kubernetes = self
+            .labels
+            .get("alertname")
+            .is_some_and(|name| name.starts_with("Kube"));
         let has_target = is_of_kubernetes || TARGET_LABELS.into_iter().any(has_label);
         self.evidence_id().is_none() && has_target && !has_label("gjallarhorn_test")
     }
@@ -24,33 +27,51 @@ impl TrackedAlert {
 impl State {
     /// The alerts whose end waits for Prometheus. A group with a lost alert always has a review.
     pub(crate) fn scrape_questions(&self) -> Vec<ScrapeQuestion> {
-        let groups = self.index.reviews.iter().filter_map(|(_, id)| self.groups.get_key_value(id));
-        let alerts =
-            groups.filter(|(_, group)| group.open).flat_map(|(id, group)| group.firing().map(move |alert| (id, alert)));
+        let groups = self
+            .index
+            .reviews
+            .iter()
+            .filter_map(|(_, id)| self.groups.get_key_value(id));
+        let alerts = groups
+            .filter(|(_, group)| group.open)
+            .flat_map(|(id, group)| group.firing().map(move |alert| (id, alert)));
         let question = |(id, alert): (&GroupId, &TrackedAlert)| ScrapeQuestion {
-            alert: AlertRef { group: id.clone(), key: alert.key.clone() },
+            alert: AlertRef {
+                group: id.clone(),
+                key: alert.key.clone(),
+            },
             labels: alert.labels.to_labels(),
             last: alert.scraped().map(|scraped| scraped.answer),
             was_away: alert.scraped().is_some_and(|scraped| scraped.was_away),
         };
-        alerts.filter(|(_, alert)| alert.is_lost() && alert.depends_on_scrape()).map(question).collect()
+        alerts
+            .filter(|(_, alert)| alert.is_lost() && alert.depends_on_scrape())
+            .map(question)
+            .collect()
     }
 
     /// Applies whether Prometheus is asked, and what it has answered.
     pub(super) fn learn_scrapes(&mut self, context: &mut Context<'_>, learned: &Learned) {
         if let Some(is_asked) = learned.asks_prometheus {
             self.asks_prometheus = is_asked;
-            let waiting: BTreeSet<GroupId> =
-                self.scrape_questions().into_iter().map(|asked| asked.alert.group).collect();
+            let waiting: BTreeSet<GroupId> = self
+                .scrape_questions()
+                .into_iter()
+                .map(|asked| asked.alert.group)
+                .collect();
             self.review(context, &Vec::from_iter(waiting));
         }
         let mut by_group: BTreeMap<&GroupId, BTreeMap<&AlertKey, Scrape>> = BTreeMap::new();
         for (alert, answer) in &learned.scrapes {
-            by_group.entry(&alert.group).or_default().insert(&alert.key, *answer);
+            by_group
+                .entry(&alert.group)
+                .or_default()
+                .insert(&alert.key, *answer);
         }
         // An alert that is in two groups has the same answer in both.
         let ids: Vec<GroupId> = by_group.keys().map(|id| (*id).clone()).collect();
-        let (answers, at): (BTreeMap<&AlertKey, Scrape>, _) = (by_group.into_values().flatten().collect(), context.at);
+        let (answers, at): (BTreeMap<&AlertKey, Scrape>, _) =
+            (by_group.into_values().flatten().collect(), context.at);
         self.judge(context, &ids, |alert, doubts| {
             if let Some(answer) = answers.get(&alert.key).filter(|_| alert.is_lost()) {
                 doubts.scraped(alert, *answer, at);

@@ -1,7 +1,9 @@
-//! The alerts that say that no other alert can arrive: a sender is silent, or this project's rules do not fire.
+//! The alerts that say that no other alert can arrive: a sender is silent, or this project's rules
+//! do not fire.
 //!
-//! Two things show that: webhooks that stay away, and what the router finds when it asks Alertmanager and Prometheus. Both lead to the
-//! same alert, so that one cause rings once. A finding gives it its words.
+//! Two things show that: webhooks that stay away, and what the router finds when it asks
+//! Alertmanager and Prometheus. Both lead to the same alert, so that one cause rings once. A
+//! finding gives it its words.
 
 use std::time::Duration;
 
@@ -21,7 +23,8 @@ use crate::text::duration;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Status};
 
-/// How long only the Watchdog alerts of other projects may arrive. Ours has been missing for up to five minutes before.
+/// How long only the Watchdog alerts of other projects may arrive. Ours has been missing for up to
+/// five minutes before.
 const WITHOUT_RULES: Duration = Duration::from_secs(3 * 60);
 /// The same if ours has never arrived. The rules may be installed a little later than the router.
 const BEFORE_RULES: Duration = Duration::from_secs(7 * 60);
@@ -31,8 +34,13 @@ const LOAD_RULES: &str = "Run `gjallarhorn-router check`. Prometheus itself must
                           need the label of its `ruleSelector`: `monitoring.labels` in the chart";
 
 /// `silent_for` is `None` if the expected Watchdog alert has never arrived.
-fn sender_silent(sender: &str, cause: Option<ChainBreak>, silent_for: Option<Duration>) -> OwnAlert<'static> {
-    const CHECK_BOTH: &str = "Check that Prometheus and Alertmanager run, and that they reach the router";
+fn sender_silent(
+    sender: &str,
+    cause: Option<ChainBreak>,
+    silent_for: Option<Duration>,
+) -> OwnAlert<'static> {
+    const CHECK_BOTH: &str =
+        "Check that Prometheus and Alertmanager run, and that they reach the router";
     let known = |text: &str| format!("monitoring: {text}");
     let (summary, action) = match (cause, silent_for) {
         (Some(ChainBreak::AlertmanagerDown), _) => (
@@ -44,14 +52,21 @@ fn sender_silent(sender: &str, cause: Option<ChainBreak>, silent_for: Option<Dur
             "On its host: `systemctl status prometheus`. A full disk is the usual cause: `df -h`",
         ),
         (Some(ChainBreak::NotForwarded), _) => (
-            known("alerts of Prometheus do not get to Alertmanager. Check alerting in prometheus.yml"),
+            known(
+                "alerts of Prometheus do not get to Alertmanager. Check alerting in prometheus.yml",
+            ),
             "Run `gjallarhorn-router check`, which prints the lines for prometheus.yml",
         ),
-        (Some(ChainBreak::NoRules), _) => {
-            (known("the alert rules are not loaded or cannot fire, nothing is watched. Check Prometheus"), LOAD_RULES)
-        }
+        (Some(ChainBreak::NoRules), _) => (
+            known(
+                "the alert rules are not loaded or cannot fire, nothing is watched. Check Prometheus",
+            ),
+            LOAD_RULES,
+        ),
         (Some(ChainBreak::NoWatchdog), _) => (
-            known("Alertmanager gets no Watchdog alert, nothing is watched. Check Prometheus and its rules"),
+            known(
+                "Alertmanager gets no Watchdog alert, nothing is watched. Check Prometheus and its rules",
+            ),
             "Check that Prometheus runs. Then run `gjallarhorn-router check` with its URL",
         ),
         (None, Some(time)) => (
@@ -62,7 +77,9 @@ fn sender_silent(sender: &str, cause: Option<ChainBreak>, silent_for: Option<Dur
             CHECK_BOTH,
         ),
         (None, None) => (
-            format!("{sender}: no Watchdog alert has arrived, alerts may be missing. Run gjallarhorn-router check"),
+            format!(
+                "{sender}: no Watchdog alert has arrived, alerts may be missing. Run gjallarhorn-router check"
+            ),
             CHECK_BOTH,
         ),
     };
@@ -83,7 +100,9 @@ fn rules_missing(sender: &str) -> OwnAlert<'static> {
         name: "RulesMissing",
         severity: Severity::Critical,
         about: format!("rules/{sender}"),
-        summary: format!("{sender}: Gjallarhorn's alert rules are not loaded or cannot fire, nothing is watched"),
+        summary: format!(
+            "{sender}: Gjallarhorn's alert rules are not loaded or cannot fire, nothing is watched"
+        ),
         action: LOAD_RULES.to_owned(),
         resolved: format!("{sender}: Gjallarhorn's alert rules are loaded"),
         description: Some("Prometheus sends only the Watchdog alert of another project."),
@@ -94,7 +113,9 @@ fn rules_missing(sender: &str) -> OwnAlert<'static> {
 impl Group {
     /// The sender whose silence it reports.
     pub(super) fn silent_sender(&self) -> Option<&str> {
-        self.firing().filter(|_| self.is_own()).find_map(|alert| alert.labels.get("about")?.strip_prefix(SILENT))
+        self.firing()
+            .filter(|_| self.is_own())
+            .find_map(|alert| alert.labels.get("about")?.strip_prefix(SILENT))
     }
 }
 
@@ -113,12 +134,22 @@ impl State {
     }
 
     /// Reports a sender whose last webhook arrived at `since`.
-    pub(super) fn report_silent_sender(&mut self, context: &mut Context<'_>, name: &str, since: Timestamp) {
-        let new = || SenderState { last_webhook_at: since, ..SenderState::default() };
+    pub(super) fn report_silent_sender(
+        &mut self,
+        context: &mut Context<'_>,
+        name: &str,
+        since: Timestamp,
+    ) {
+        let new = || SenderState {
+            last_webhook_at: since,
+            ..SenderState::default()
+        };
         let sender = self.senders.entry(name.to_owned()).or_insert_with(new);
         sender.silent = true;
-        let reason =
-            format!("the last webhook of {name} arrived {} ago", duration(context.at.since(sender.last_webhook_at)));
+        let reason = format!(
+            "the last webhook of {name} arrived {} ago",
+            duration(context.at.since(sender.last_webhook_at))
+        );
         context.log.record(DecisionKind::SenderSilent, reason);
         self.describe_silence(context, name);
         self.doubt_silent_sender(context, name, since);
@@ -126,22 +157,41 @@ impl State {
 
     /// Raises the alert about a silent sender, or gives it the words for what is known now.
     pub(super) fn describe_silence(&mut self, context: &mut Context<'_>, name: &str) {
-        let Some(sender) = self.senders.get(name).filter(|sender| sender.silent) else { return };
+        let Some(sender) = self.senders.get(name).filter(|sender| sender.silent) else {
+            return;
+        };
         let since = sender.silent_since(name, context.at, context.policy, Timestamp::default());
         let has_never_arrived = since == Some(Timestamp::default());
-        let silent_for = (!has_never_arrived).then(|| context.at.since(since.unwrap_or(sender.last_webhook_at)));
+        let silent_for =
+            (!has_never_arrived).then(|| context.at.since(since.unwrap_or(sender.last_webhook_at)));
         let cause = self.outage_of(name).map(|outage| outage.cause);
-        self.receive_own_alert(context, &sender_silent(name, cause, silent_for), Status::Firing);
+        self.receive_own_alert(
+            context,
+            &sender_silent(name, cause, silent_for),
+            Status::Firing,
+        );
     }
 
-    /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is expected, arrive again. A restart of the
-    /// router does not show that.
+    /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is
+    /// expected, arrive again. A restart of the router does not show that.
     pub(super) fn end_silence(&mut self, context: &mut Context<'_>, name: &str) {
         let is_broken = self.outage_of(name).is_some_and(|outage| outage.is_certain);
-        let Some(sender) = self.senders.get_mut(name).filter(|sender| sender.silent && !is_broken) else { return };
-        if sender.silent_since(name, context.at, context.policy, Timestamp::default()).is_none() {
+        let Some(sender) = self
+            .senders
+            .get_mut(name)
+            .filter(|sender| sender.silent && !is_broken)
+        else {
+            return;
+        };
+        if sender
+            .silent_since(name, context.at, context.policy, Timestamp::default())
+            .is_none()
+        {
             sender.silent = false;
-            context.log.record(DecisionKind::SenderBack, format!("webhooks of {name} arrive again"));
+            context.log.record(
+                DecisionKind::SenderBack,
+                format!("webhooks of {name} arrive again"),
+            );
             let mut alert = sender_silent(name, None, None);
             if sender.watchdogs.is_empty() && sender.last_webhook_at < context.at {
                 "monitoring: Alertmanager answers again".clone_into(&mut alert.resolved);
@@ -151,18 +201,27 @@ impl State {
         }
     }
 
-    /// Whether a group reports a silent sender that a person may call removed. Only its earlier webhooks make the router expect it.
+    /// Whether a group reports a silent sender that a person may call removed. Only its earlier
+    /// webhooks make the router expect it.
     pub(crate) fn can_forget_sender(&self, group: &Group, policy: &Policy) -> bool {
         group.silent_sender().is_some_and(|name| {
-            let is_asked = self.outage_of(name).is_some_and(|outage| outage.cause == ChainBreak::AlertmanagerDown);
+            let is_asked = self
+                .outage_of(name)
+                .is_some_and(|outage| outage.cause == ChainBreak::AlertmanagerDown);
             !is_asked && !policy.expected_senders().any(|expected| expected == name)
         })
     }
 
-    /// A person closes a group. If it reports a sender that was removed or renamed, that sender is no longer expected.
+    /// A person closes a group. If it reports a sender that was removed or renamed, that sender is
+    /// no longer expected.
     pub(super) fn forget_sender(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let group = self.groups.get(id).filter(|group| self.can_forget_sender(group, context.policy));
-        let Some(name) = group.and_then(Group::silent_sender).map(str::to_owned) else { return };
+        let group = self
+            .groups
+            .get(id)
+            .filter(|group| self.can_forget_sender(group, context.policy));
+        let Some(name) = group.and_then(Group::silent_sender).map(str::to_owned) else {
+            return;
+        };
         let at = context.at;
         self.senders.remove(&name);
         self.outage.take_if(|outage| outage.sender == name);
@@ -175,7 +234,8 @@ impl State {
         self.outage.as_ref().filter(|outage| outage.sender == name)
     }
 
-    /// The event for what the router has found, unless it changes nothing. See [`crate::Engine::probed`].
+    /// The event for what the router has found, unless it changes nothing. See
+    /// [`crate::Engine::probed`].
     pub(crate) fn probed(
         &self,
         policy: &Policy,
@@ -183,35 +243,55 @@ impl State {
         found: Option<ChainBreak>,
         has_other_watchdog: bool,
     ) -> Option<Event> {
-        let mut with_watchdog = self.senders.iter().filter(|(_, sender)| !sender.watchdogs.is_empty());
+        let mut with_watchdog = self
+            .senders
+            .iter()
+            .filter(|(_, sender)| !sender.watchdogs.is_empty());
         let name = match (with_watchdog.next(), with_watchdog.next()) {
             (Some((only, _)), None) => only,
             _ => usual_sender,
         };
         let sender = self.senders.get(name);
         let is_missed = match (policy.expects_rules(name), has_other_watchdog) {
-            (true, true) => self.own_group(&rules_missing(name).about).is_none_or(|(_, group)| !group.open),
+            (true, true) => self
+                .own_group(&rules_missing(name).about)
+                .is_none_or(|(_, group)| !group.open),
             (true, false) => true,
             (false, true) => sender.is_some_and(SenderState::has_only_our_watchdog),
             (false, false) => sender.is_some_and(|sender| !sender.watchdogs.is_empty()),
         };
         let found = found.filter(|cause| is_missed || *cause == ChainBreak::AlertmanagerDown);
         let is_known = match &self.outage {
-            Some(outage) => outage.is_certain && outage.sender == name && Some(outage.cause) == found,
+            Some(outage) => {
+                outage.is_certain && outage.sender == name && Some(outage.cause) == found
+            }
             None => found.is_none(),
         };
         (!is_known).then(|| chain::event(name, found))
     }
 
     /// Applies the event of [`State::probed`].
-    pub(super) fn record_finding(&mut self, context: &mut Context<'_>, name: &str, found: Option<ChainBreak>) {
-        if let Some(ended) = self.outage.take_if(|outage| found.is_none() || outage.sender != name) {
+    pub(super) fn record_finding(
+        &mut self,
+        context: &mut Context<'_>,
+        name: &str,
+        found: Option<ChainBreak>,
+    ) {
+        if let Some(ended) = self
+            .outage
+            .take_if(|outage| found.is_none() || outage.sender != name)
+        {
             self.end_silence(context, &ended.sender);
             self.describe_silence(context, &ended.sender);
         }
         let Some(cause) = found else { return };
-        let has_changed = self.outage.as_ref().is_none_or(|outage| outage.cause != cause);
-        let outage = self.outage.get_or_insert_with(|| Outage::new(name, cause, context.at));
+        let has_changed = self
+            .outage
+            .as_ref()
+            .is_none_or(|outage| outage.cause != cause);
+        let outage = self
+            .outage
+            .get_or_insert_with(|| Outage::new(name, cause, context.at));
         outage.record(cause, context.policy, context.at);
         let (is_certain, since) = (outage.is_certain, outage.since);
         if is_certain && self.senders.get(name).is_none_or(|sender| !sender.silent) {
@@ -221,20 +301,29 @@ impl State {
         }
     }
 
-    /// After Watchdog alerts that fire: ends the outage that they disprove, and reports that only those of other projects have arrived
-    /// for a while, or that this is over.
+    /// After Watchdog alerts that fire: ends the outage that they disprove, and reports that only
+    /// those of other projects have arrived for a while, or that this is over.
     pub(super) fn check_rules(&mut self, context: &mut Context<'_>, name: &str, firing: &[&Alert]) {
         let has_ours = firing.iter().any(|alert| chain::is_our_watchdog(alert));
         let is_expected = context.policy.expects_rules(name);
-        let is_disproved = |cause| has_ours || !is_expected || cause == ChainBreak::AlertmanagerDown;
-        self.outage.take_if(|outage| outage.sender == name && is_disproved(outage.cause));
+        let is_disproved =
+            |cause| has_ours || !is_expected || cause == ChainBreak::AlertmanagerDown;
+        self.outage
+            .take_if(|outage| outage.sender == name && is_disproved(outage.cause));
 
         let are_loaded = has_ours || self.heartbeats(context, name).show_rules();
-        let Some(sender) = self.senders.get_mut(name) else { return };
+        let Some(sender) = self.senders.get_mut(name) else {
+            return;
+        };
         let mut alert = rules_missing(name);
         if !are_loaded && is_expected {
-            let were_loaded = sender.heartbeats.iter().any(|heartbeat| heartbeat.evaluated.is_some());
-            let missing_for = context.at.since(*sender.without_rules_since.get_or_insert(context.at));
+            let were_loaded = sender
+                .heartbeats
+                .iter()
+                .any(|heartbeat| heartbeat.evaluated.is_some());
+            let missing_for = context
+                .at
+                .since(*sender.without_rules_since.get_or_insert(context.at));
             let wait = match were_loaded {
                 // The events of an earlier release are replayed, which waited so long.
                 _ if !self.names_warnings => LONG_ENOUGH,
@@ -247,7 +336,8 @@ impl State {
             }
         } else if sender.without_rules_since.take().is_some() {
             if !are_loaded {
-                alert.resolved = format!("{name}: Gjallarhorn's alert rules are no longer expected");
+                alert.resolved =
+                    format!("{name}: Gjallarhorn's alert rules are no longer expected");
             }
             self.receive_own_alert(context, &alert, Status::Resolved);
         }

@@ -1,5 +1,5 @@
-//! A warning that only takes the place of another alert about the same thing is no news: a pod has a new name, or a critical alert
-//! has become a warning.
+//! A warning that only takes the place of another alert about the same thing is no news: a pod has
+//! a new name, or a critical alert has become a warning.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU64;
@@ -27,22 +27,39 @@ impl Group {
         if !self.alerts.iter().any(is_new) {
             return;
         }
-        // A message names only alerts that fire. One that ended before the last message may never have been named.
-        let last_message_at = self.delivery_states.values().filter_map(|delivery| delivery.last_message_at()).max();
+        // A message names only alerts that fire. One that ended before the last message may never
+        // have been named.
+        let last_message_at = self
+            .delivery_states
+            .values()
+            .filter_map(|delivery| delivery.last_message_at())
+            .max();
         let is_earlier = |alert: &&TrackedAlert| {
-            let may_be_unnamed = alert.is_inhibited() || (!alert.firing && last_message_at > Some(alert.changed_at));
+            let may_be_unnamed =
+                alert.is_inhibited() || (!alert.firing && last_message_at > Some(alert.changed_at));
             alert.fired_revision <= revision && !may_be_unnamed
         };
         let mut earlier: BTreeMap<u64, Vec<&TrackedAlert>> = BTreeMap::new();
         for alert in self.alerts.iter().filter(is_earlier) {
-            earlier.entry(describe::thing_id(&alert.labels)).or_default().push(alert);
+            earlier
+                .entry(describe::thing_id(&alert.labels))
+                .or_default()
+                .push(alert);
         }
         let continued = |(index, new): (usize, &TrackedAlert)| {
             let same_thing = earlier.get(&describe::thing_id(&new.labels))?;
-            let old = same_thing.iter().rev().take(MAX_COMPARED).find(|old| takes_place(new, old, at))?;
+            let old = same_thing
+                .iter()
+                .rev()
+                .take(MAX_COMPARED)
+                .find(|old| takes_place(new, old, at))?;
             Some((index, old.news_revision()))
         };
-        let new = self.alerts.iter().enumerate().filter(|(_, alert)| is_new(alert));
+        let new = self
+            .alerts
+            .iter()
+            .enumerate()
+            .filter(|(_, alert)| is_new(alert));
         let links: Vec<(usize, u64)> = new.filter_map(continued).collect();
         for (index, revision) in links {
             self.alerts[index].continues = NonZeroU64::new(revision);
@@ -55,13 +72,16 @@ fn takes_place(new: &TrackedAlert, old: &TrackedAlert, at: Timestamp) -> bool {
     let ended_within = |time: Duration| !old.firing && at.since(old.changed_at) <= time;
     match old.severity {
         Severity::Critical => old.firing || ended_within(EASED_WITHIN),
-        Severity::Warning => new.labels != old.labels && (old.is_lost() || ended_within(RENAMED_WITHIN)),
+        Severity::Warning => {
+            new.labels != old.labels && (old.is_lost() || ended_within(RENAMED_WITHIN))
+        }
         Severity::Info => false,
     }
 }
 
 impl State {
-    /// An earlier release sent no message about a warning that joined. Those that fire count as named, so an upgrade sends nothing.
+    /// An earlier release sent no message about a warning that joined. Those that fire count as
+    /// named, so an upgrade sends nothing.
     pub(super) fn begin_to_name_warnings(&mut self) {
         if std::mem::replace(&mut self.names_warnings, true) {
             return;

@@ -1,4 +1,5 @@
-//! The table of groups: keeps its index up to date, and bounds its size by deleting finished groups.
+//! The table of groups: keeps its index up to date, and bounds its size by deleting finished
+//! groups.
 
 use super::Context;
 use crate::names::{GroupId, TargetName};
@@ -11,7 +12,8 @@ use crate::time::Timestamp;
 /// The most senders that are stored. Anyone with the token can invent names.
 const MAX_SENDERS: usize = 64;
 
-/// The most finished groups that are stored. They are needed to recognise late copies and repeated firings.
+/// The most finished groups that are stored. They are needed to recognise late copies and repeated
+/// firings.
 const MAX_FINISHED: usize = 1000;
 
 impl State {
@@ -38,9 +40,12 @@ impl State {
         if finished && !group.stale {
             group.alerts = Vec::new();
             group.timeline = Vec::new();
-            // Nothing is sent any more to a target that got nothing, such as one that was sent the alert that explains these.
+            // Nothing is sent any more to a target that got nothing, such as one that was sent the
+            // alert that explains these.
             let episode = group.episode;
-            group.delivery_states.retain(|_, delivery| delivery.episode == episode && delivery.sent_revision > 0);
+            group
+                .delivery_states
+                .retain(|_, delivery| delivery.episode == episode && delivery.sent_revision > 0);
             group.history.shrink_to_fit();
         }
         self.groups.insert(id, group);
@@ -50,23 +55,48 @@ impl State {
     }
 
     /// Changes a group and updates the index. Does nothing if the group does not exist.
-    pub(super) fn update_group(&mut self, policy: &Policy, id: &GroupId, update: impl FnOnce(&mut Group)) {
+    pub(super) fn update_group(
+        &mut self,
+        policy: &Policy,
+        id: &GroupId,
+        update: impl FnOnce(&mut Group),
+    ) {
         if let Some(mut group) = self.take_out(id) {
             update(&mut group);
             self.put_back(policy, id.clone(), group);
         }
     }
 
-    /// The targets that must still be sent something about a group, and when that may be. What is in flight may need an edit later.
-    fn unsent_targets(&self, id: &GroupId, group: &Group, policy: &Policy) -> Vec<(TargetName, Timestamp)> {
+    /// The targets that must still be sent something about a group, and when that may be. What is
+    /// in flight may need an edit later.
+    fn unsent_targets(
+        &self,
+        id: &GroupId,
+        group: &Group,
+        policy: &Policy,
+    ) -> Vec<(TargetName, Timestamp)> {
         let ready_at = |target: &TargetName| {
             let target_state = self.target_states.get(target)?;
             let pending = plan::pending_or_fallback(group, target, policy, &self.target_states);
-            let is_same = |notified: &NotifiedGroup| notified.group == *id && notified.episode == group.episode;
-            let in_flight = || target_state.in_flight.as_ref()?.groups.iter().any(is_same).then(Timestamp::default);
+            let is_same = |notified: &NotifiedGroup| {
+                notified.group == *id && notified.episode == group.episode
+            };
+            let in_flight = || {
+                target_state
+                    .in_flight
+                    .as_ref()?
+                    .groups
+                    .iter()
+                    .any(is_same)
+                    .then(Timestamp::default)
+            };
             pending.map(|pending| pending.ready_at).or_else(in_flight)
         };
-        group.delivery_states.keys().filter_map(|target| Some((target.clone(), ready_at(target)?))).collect()
+        group
+            .delivery_states
+            .keys()
+            .filter_map(|target| Some((target.clone(), ready_at(target)?)))
+            .collect()
     }
 
     /// Whether a new group can be added, perhaps in the place of a finished one.
@@ -87,7 +117,11 @@ impl State {
 
     /// The group of a sender that has been finished for the longest time.
     fn oldest_finished(&self) -> Option<&GroupId> {
-        self.index.finished.iter().map(|(_, id)| id).find(|id| !self.index.own_alerts.contains(id))
+        self.index
+            .finished
+            .iter()
+            .map(|(_, id)| id)
+            .find(|id| !self.index.own_alerts.contains(id))
     }
 
     fn remove_oldest_finished(&mut self) {
@@ -107,7 +141,10 @@ impl State {
         if let Some(sender) = self.senders.get_mut(name) {
             sender.last_webhook_at = context.at;
         } else if self.senders.len() < MAX_SENDERS {
-            self.senders.entry(name.to_owned()).or_default().last_webhook_at = context.at;
+            self.senders
+                .entry(name.to_owned())
+                .or_default()
+                .last_webhook_at = context.at;
         }
         if !self.index.own_alerts.is_empty() {
             self.end_unreadable(context, name);

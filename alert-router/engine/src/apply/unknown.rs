@@ -1,4 +1,5 @@
-//! Decides about alerts without a webhook of their own: by the time that has passed, by the Watchdog alert, or because a person says so.
+//! Decides about alerts without a webhook of their own: by the time that has passed, by the
+//! Watchdog alert, or because a person says so.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -16,13 +17,15 @@ use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Finding, Report};
 
-/// With two routers a lost alert is reviewed this often. A review that is late by half of that shows that the router did not run, and could not hear them.
+/// With two routers a lost alert is reviewed this often. A review that is late by half of that
+/// shows that the router did not run, and could not hear them.
 const SHARED_REVIEW: Duration = Duration::from_secs(30);
 /// The Watchdog alert may be one evaluation behind other rules.
 const REPORT_LAG: Duration = Duration::from_secs(30);
 /// Right after a start of Prometheus its Watchdog alert lists nothing.
 const REPORT_WARM_UP: Duration = Duration::from_secs(120);
-/// So long after the last report about an alert, Alertmanager would have dropped it if no Prometheus had it any more.
+/// So long after the last report about an alert, Alertmanager would have dropped it if no
+/// Prometheus had it any more.
 const TAKEN_OVER_AFTER: Duration = Duration::from_secs(6 * 60);
 /// The most processes of Prometheus that are stored for an alert without data.
 const MAX_REPORTERS: usize = 8;
@@ -32,16 +35,27 @@ const REVIEW: Duration = Duration::from_secs(10 * 60);
 impl State {
     /// The Watchdog alerts of a sender.
     pub(super) fn heartbeats(&self, context: &Context<'_>, source: &str) -> Heartbeats {
-        self.senders.get(source).map(|sender| sender.heartbeats(context.policy, context.at)).unwrap_or_default()
+        self.senders
+            .get(source)
+            .map(|sender| sender.heartbeats(context.policy, context.at))
+            .unwrap_or_default()
     }
 
     /// The groups of a sender with a firing alert of some kind.
-    pub(super) fn groups_with(&self, source: &str, is_wanted: impl Fn(&TrackedAlert) -> bool) -> Vec<GroupId> {
-        let groups = self.groups.iter().filter(|(_, group)| group.source == source && group.firing().any(&is_wanted));
+    pub(super) fn groups_with(
+        &self,
+        source: &str,
+        is_wanted: impl Fn(&TrackedAlert) -> bool,
+    ) -> Vec<GroupId> {
+        let groups = self
+            .groups
+            .iter()
+            .filter(|(_, group)| group.source == source && group.firing().any(&is_wanted));
         groups.map(|(id, _)| id.clone()).collect()
     }
 
-    /// Lets `judge` decide about each firing alert of some groups, and then reviews those that are in doubt.
+    /// Lets `judge` decide about each firing alert of some groups, and then reviews those that are
+    /// in doubt.
     pub(super) fn judge(
         &mut self,
         context: &mut Context<'_>,
@@ -50,23 +64,45 @@ impl State {
     ) {
         let mut changed = Vec::new();
         for id in ids {
-            let Some(mut group) = self.take_out(id) else { continue };
-            let (heartbeats, unknown) = (self.heartbeats(context, &group.source), group.unknown().count());
-            let was_away = group.review_at.is_some_and(|due| context.at.since(due) > SHARED_REVIEW / 2);
+            let Some(mut group) = self.take_out(id) else {
+                continue;
+            };
+            let (heartbeats, unknown) = (
+                self.heartbeats(context, &group.source),
+                group.unknown().count(),
+            );
+            let was_away = group
+                .review_at
+                .is_some_and(|due| context.at.since(due) > SHARED_REVIEW / 2);
             let mut doubts = Doubts::default();
             for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
-                if was_away && heartbeats.are_shared && alert.is_lost() && alert.evidence_id().is_none() {
-                    alert.certainty_mut().doubt.iter_mut().for_each(|doubt| doubt.noticed_at = context.at);
+                if was_away
+                    && heartbeats.are_shared
+                    && alert.is_lost()
+                    && alert.evidence_id().is_none()
+                {
+                    alert
+                        .certainty_mut()
+                        .doubt
+                        .iter_mut()
+                        .for_each(|doubt| doubt.noticed_at = context.at);
                 }
                 judge(alert, &mut doubts);
-                review(alert, &heartbeats, self.asks_prometheus, &mut doubts, context.at);
+                review(
+                    alert,
+                    &heartbeats,
+                    self.asks_prometheus,
+                    &mut doubts,
+                    context.at,
+                );
             }
             self.record_ends(&group, &doubts.ended().collect());
             group.conclude(context, id, &doubts, &heartbeats);
             changed.extend((group.unknown().count() != unknown).then(|| id.clone()));
             self.put_back(context.policy, id.clone(), group);
         }
-        // Only now, so that an alert is not announced because the one that explains it was judged first.
+        // Only now, so that an alert is not announced because the one that explains it was judged
+        // first.
         self.update_inhibitions_together(context, ids);
         self.update_causes(context, &changed);
     }
@@ -78,8 +114,13 @@ impl State {
 
     /// Remembers ends, so that later webhooks about the same firings are recognised.
     pub(super) fn record_ends(&mut self, group: &Group, keys: &BTreeSet<&AlertKey>) {
-        let Some(sender) = self.senders.get_mut(&group.source) else { return };
-        let ended = group.alerts.iter().filter(|alert| !alert.firing && keys.contains(&alert.key));
+        let Some(sender) = self.senders.get_mut(&group.source) else {
+            return;
+        };
+        let ended = group
+            .alerts
+            .iter()
+            .filter(|alert| !alert.firing && keys.contains(&alert.key));
         for alert in ended.filter(|alert| alert.certainty.is_some()) {
             sender.ended.record(alert);
         }
@@ -91,14 +132,22 @@ impl State {
             return;
         }
         let causes = Causes::new(self);
-        let groups = changed.iter().filter_map(|id| self.groups.get_key_value(id));
-        let affected: BTreeSet<GroupId> = groups.filter_map(|(id, group)| causes.near(id, group)).cloned().collect();
+        let groups = changed
+            .iter()
+            .filter_map(|id| self.groups.get_key_value(id));
+        let affected: BTreeSet<GroupId> = groups
+            .filter_map(|(id, group)| causes.near(id, group))
+            .cloned()
+            .collect();
         for id in affected {
-            self.update_group(context.policy, &id, |group| group.record_state_change(context.at));
+            self.update_group(context.policy, &id, |group| {
+                group.record_state_change(context.at)
+            });
         }
     }
 
-    /// Applies what a Watchdog alert says about other alerts. Any that arrives may also settle one that was lost.
+    /// Applies what a Watchdog alert says about other alerts. Any that arrives may also settle one
+    /// that was lost.
     pub(super) fn apply_report(
         &mut self,
         context: &mut Context<'_>,
@@ -108,7 +157,10 @@ impl State {
     ) {
         let at = context.at;
         let is_listed = |alert: &TrackedAlert| {
-            alert.evidence_id().zip(report).is_some_and(|(id, report)| report.lines.contains_key(id))
+            alert
+                .evidence_id()
+                .zip(report)
+                .is_some_and(|(id, report)| report.lines.contains_key(id))
         };
         let ids = self.groups_with(source, |alert| alert.doubt().is_some() || is_listed(alert));
         self.judge(context, &ids, |alert, doubts| {
@@ -119,11 +171,21 @@ impl State {
     }
 
     /// All alerts of a sender are unknown while it is silent.
-    pub(super) fn doubt_silent_sender(&mut self, context: &mut Context<'_>, source: &str, since: Timestamp) {
+    pub(super) fn doubt_silent_sender(
+        &mut self,
+        context: &mut Context<'_>,
+        source: &str,
+        since: Timestamp,
+    ) {
         let (at, ids) = (context.at, self.groups_with(source, |_| self.knows_unknown));
         self.judge(context, &ids, |alert, doubts| {
             if alert.doubt().is_none() {
-                doubts.raise(alert, Reason::SenderSilent, since.max(alert.received_at), at);
+                doubts.raise(
+                    alert,
+                    Reason::SenderSilent,
+                    since.max(alert.received_at),
+                    at,
+                );
             }
             doubts.show(alert);
         });
@@ -131,8 +193,11 @@ impl State {
 
     /// The sender is back. It still has its alerts, as far as is known.
     pub(super) fn trust_sender(&mut self, context: &mut Context<'_>, source: &str) {
-        let is_affected =
-            |alert: &TrackedAlert| alert.doubt().is_some_and(|doubt| doubt.reason == Reason::SenderSilent);
+        let is_affected = |alert: &TrackedAlert| {
+            alert
+                .doubt()
+                .is_some_and(|doubt| doubt.reason == Reason::SenderSilent)
+        };
         let ids = self.groups_with(source, is_affected);
         self.judge(context, &ids, |alert, doubts| {
             if is_affected(alert) {
@@ -155,14 +220,22 @@ impl State {
 
 /// Applies the line of a Watchdog alert about an alert, or that there is none.
 fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubts, at: Timestamp) {
-    let Some(line) = alert.evidence_id().map(|id| report.lines.get(id).copied()) else { return };
-    if report.evaluated < alert.evaluated().after(REPORT_LAG) || is_outdated(report.evaluated, alert.newest_evidence())
+    let Some(line) = alert.evidence_id().map(|id| report.lines.get(id).copied()) else {
+        return;
+    };
+    if report.evaluated < alert.evaluated().after(REPORT_LAG)
+        || is_outdated(report.evaluated, alert.newest_evidence())
     {
         return;
     }
     let Some(line) = line else {
-        let is_complete = report.is_complete && report.evaluated.since(report.started) >= REPORT_WARM_UP;
-        if is_complete && has_alert(report, alert) && alert.doubt().is_some_and(|doubt| doubt.reason == Reason::NoData)
+        let is_complete =
+            report.is_complete && report.evaluated.since(report.started) >= REPORT_WARM_UP;
+        if is_complete
+            && has_alert(report, alert)
+            && alert
+                .doubt()
+                .is_some_and(|doubt| doubt.reason == Reason::NoData)
         {
             alert.certainty_mut().reported = report.evaluated;
             doubts.clear(alert);
@@ -175,28 +248,45 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
         Finding::NoData => {
             let certainty = alert.certainty_mut();
             certainty.reported = report.evaluated;
-            certainty.reported_by.retain(|started| *started != report.started);
+            certainty
+                .reported_by
+                .retain(|started| *started != report.started);
             certainty.reported_by.insert(0, report.started);
             certainty.reported_by.truncate(MAX_REPORTERS);
             return doubts.no_data(alert, line, at);
         }
-        Finding::Healthy => (Ending::Recovered, "the Watchdog alert says that fresh data shows health"),
-        Finding::Removed => (Ending::Removed, "the Watchdog alert says that what it is about is gone"),
-        Finding::Expired => (Ending::NoLongerReported, "the Watchdog alert says that there was no data for days"),
+        Finding::Healthy => (
+            Ending::Recovered,
+            "the Watchdog alert says that fresh data shows health",
+        ),
+        Finding::Removed => (
+            Ending::Removed,
+            "the Watchdog alert says that what it is about is gone",
+        ),
+        Finding::Expired => (
+            Ending::NoLongerReported,
+            "the Watchdog alert says that there was no data for days",
+        ),
     };
     alert.certainty_mut().reported = line.evaluated;
     doubts.end(alert, (ending, line.evaluated), why, at);
 }
 
-/// Whether the Prometheus of a report has an alert that it does not list. One that never knew the alert does not list it either.
+/// Whether the Prometheus of a report has an alert that it does not list. One that never knew the
+/// alert does not list it either.
 ///
-/// It has the alert if it has listed it before, or if it has taken the place of those that did. One that ran beside them is a replica.
+/// It has the alert if it has listed it before, or if it has taken the place of those that did. One
+/// that ran beside them is a replica.
 fn has_alert(report: &Report<'_>, alert: &TrackedAlert) -> bool {
-    let Some(certainty) = alert.certainty.as_ref().filter(|certainty| !certainty.reported_by.is_empty()) else {
+    let Some(certainty) = alert
+        .certainty
+        .as_ref()
+        .filter(|certainty| !certainty.reported_by.is_empty())
+    else {
         return true;
     };
-    let has_taken_over =
-        report.started >= certainty.reported && report.evaluated.since(certainty.reported) >= TAKEN_OVER_AFTER;
+    let has_taken_over = report.started >= certainty.reported
+        && report.evaluated.since(certainty.reported) >= TAKEN_OVER_AFTER;
     certainty.reported_by.contains(&report.started) || has_taken_over
 }
 
@@ -210,30 +300,56 @@ fn review(
 ) {
     let Some(doubt) = alert.doubt() else { return };
     if doubt.reason == Reason::Lost
-        && let Some((end, why)) = (Lost { alert, doubt, heartbeats, asks_prometheus, at }).end()
+        && let Some((end, why)) = (Lost {
+            alert,
+            doubt,
+            heartbeats,
+            asks_prometheus,
+            at,
+        })
+        .end()
     {
         return doubts.end(alert, end, why, at);
     }
-    // Only Prometheus knows whether data is still missing: Alertmanager does not say that it is back. A pending alert has data.
-    let is_pending = alert.scraped().is_some_and(|scraped| scraped.answer == Scrape::Pending);
-    if doubt.reason != Reason::NoData && !is_pending && at.since(doubt.noticed_at) >= UNKNOWN_AFTER {
+    // Only Prometheus knows whether data is still missing: Alertmanager does not say that it is
+    // back. A pending alert has data.
+    let is_pending = alert
+        .scraped()
+        .is_some_and(|scraped| scraped.answer == Scrape::Pending);
+    if doubt.reason != Reason::NoData && !is_pending && at.since(doubt.noticed_at) >= UNKNOWN_AFTER
+    {
         doubts.show(alert);
     }
 }
 
 impl Group {
-    /// Records what was decided, closes the group if nothing fires, and sets the time of the next review.
-    fn conclude(&mut self, context: &mut Context<'_>, id: &GroupId, doubts: &Doubts, heartbeats: &Heartbeats) {
+    /// Records what was decided, closes the group if nothing fires, and sets the time of the next
+    /// review.
+    fn conclude(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        doubts: &Doubts,
+        heartbeats: &Heartbeats,
+    ) {
         doubts.record(context, id, self);
-        if doubts.ended().next().is_some() && self.firing().next().is_none() && self.truncated_alerts == 0 {
+        if doubts.ended().next().is_some()
+            && self.firing().next().is_none()
+            && self.truncated_alerts == 0
+        {
             self.close(context, id);
         }
         self.record_unknown(context, id);
         // Alertmanager repeats no alert that it has lost.
         let is_unrepeated = |alert: &TrackedAlert| {
-            alert.severity == Severity::Critical && alert.doubt().is_some_and(|doubt| doubt.reason != Reason::NoData)
+            alert.severity == Severity::Critical
+                && alert
+                    .doubt()
+                    .is_some_and(|doubt| doubt.reason != Reason::NoData)
         };
-        let is_silenced = self.suppression.is_some_and(|suppression| suppression.lasts(context.at));
+        let is_silenced = self
+            .suppression
+            .is_some_and(|suppression| suppression.lasts(context.at));
         if self.unknown().any(is_unrepeated) && !is_silenced {
             self.remind_if_due(context, id, "there is still no data");
         }
@@ -243,16 +359,31 @@ impl Group {
 
     fn next_review(&self, heartbeats: &Heartbeats, at: Timestamp) -> Option<Timestamp> {
         let times = |alert: &TrackedAlert| {
-            let doubt = alert.doubt().filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
+            let doubt = alert
+                .doubt()
+                .filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
             let end_wait = match heartbeats.are_shared {
                 true => SHARED_END_WAIT.min(at.since(doubt.noticed_at) + SHARED_REVIEW),
                 false => END_WAIT,
             };
             let waits = [end_wait, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
-            let settled = heartbeats.running(alert).filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
-            let for_good = alert.scraped().map(|scraped| scraped.since.after(GONE_FOR_GOOD));
-            waits.into_iter().chain(settled).chain(for_good).chain([at.after(REVIEW)]).filter(|time| *time > at).min()
+            let settled = heartbeats
+                .running(alert)
+                .filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
+            let for_good = alert
+                .scraped()
+                .map(|scraped| scraped.since.after(GONE_FOR_GOOD));
+            waits
+                .into_iter()
+                .chain(settled)
+                .chain(for_good)
+                .chain([at.after(REVIEW)])
+                .filter(|time| *time > at)
+                .min()
         };
-        self.firing().filter_map(times).chain(self.refused.map(|refused| refused.retry_at)).min()
+        self.firing()
+            .filter_map(times)
+            .chain(self.refused.map(|refused| refused.retry_at))
+            .min()
     }
 }

@@ -19,9 +19,11 @@ use crate::webhook::{Alert, Status, Webhook};
 const WATCHDOG: &str = "Watchdog";
 /// An alert that only inhibits others inside Alertmanager.
 const INFO_INHIBITOR: &str = "InfoInhibitor";
-/// The beginning of the group key of a webhook that the router has made from Alertmanager's API. Its receiver may be a guess.
+/// The beginning of the group key of a webhook that the router has made from Alertmanager's API.
+/// Its receiver may be a guess.
 const FROM_API: &str = "api:";
-/// The most groups with the same labels that are compared with a new one. Without group labels a sender may have many.
+/// The most groups with the same labels that are compared with a new one. Without group labels a
+/// sender may have many.
 const MAX_COMPARED: usize = 16;
 /// The most aliases that are stored.
 const MAX_ALIASES: usize = 1024;
@@ -30,13 +32,25 @@ impl State {
     /// Processes a webhook.
     pub(crate) fn receive(&mut self, context: &mut Context<'_>, received: &ReceivedWebhook<'_>) {
         self.update_sender(context, received.source);
-        let is_named = |alert: &Alert, name| alert.labels.get("alertname").is_some_and(|alertname| alertname == name);
-        let (watchdogs, mut alerts): (Vec<_>, Vec<_>) =
-            received.webhook.alerts.iter().partition(|alert| is_named(alert, WATCHDOG));
+        let is_named = |alert: &Alert, name| {
+            alert
+                .labels
+                .get("alertname")
+                .is_some_and(|alertname| alertname == name)
+        };
+        let (watchdogs, mut alerts): (Vec<_>, Vec<_>) = received
+            .webhook
+            .alerts
+            .iter()
+            .partition(|alert| is_named(alert, WATCHDOG));
         for watchdog in &watchdogs {
             self.read_watchdog(context, received.source, watchdog);
         }
-        let firing: Vec<&Alert> = watchdogs.iter().copied().filter(|alert| alert.status == Status::Firing).collect();
+        let firing: Vec<&Alert> = watchdogs
+            .iter()
+            .copied()
+            .filter(|alert| alert.status == Status::Firing)
+            .collect();
         if !firing.is_empty() {
             self.record_watchdog(context, received.source);
             self.check_rules(context, received.source, &firing);
@@ -48,12 +62,15 @@ impl State {
         if !alerts.is_empty() {
             self.receive_moving(context, received, &alerts);
         } else if watchdogs.is_empty() && !has_dropped {
-            context.log.record(DecisionKind::Ignored, "the webhook contains no alert for a person");
+            context.log.record(
+                DecisionKind::Ignored,
+                "the webhook contains no alert for a person",
+            );
         }
     }
 
-    /// Takes out the alerts that a route drops, and returns whether there were any. One that fired before the route was written stays,
-    /// so that its message ends properly.
+    /// Takes out the alerts that a route drops, and returns whether there were any. One that fired
+    /// before the route was written stays, so that its message ends properly.
     fn drop_by_routes(
         &mut self,
         context: &mut Context<'_>,
@@ -61,13 +78,16 @@ impl State {
         alerts: &mut Vec<&Alert>,
     ) -> bool {
         let policy = context.policy;
-        if received.source == OWN_SOURCE || !alerts.iter().any(|alert| policy.drops(&alert.labels)) {
+        if received.source == OWN_SOURCE || !alerts.iter().any(|alert| policy.drops(&alert.labels))
+        {
             return false;
         }
         let id = self.find_group(context, received, alerts);
         let open = self.groups.get(&id).into_iter().flat_map(Group::firing);
         let open: BTreeSet<&str> = open.map(|alert| &*alert.key.fingerprint).collect();
-        let is_dropped = |alert: &mut &Alert| !open.contains(alert.fingerprint.as_str()) && policy.drops(&alert.labels);
+        let is_dropped = |alert: &mut &Alert| {
+            !open.contains(alert.fingerprint.as_str()) && policy.drops(&alert.labels)
+        };
         let dropped: Vec<&Alert> = alerts.extract_if(.., is_dropped).collect();
         if !dropped.is_empty() {
             context
@@ -99,16 +119,27 @@ impl State {
         id: &GroupId,
     ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
-        let readings = if self.knows_unknown { self.read(context, received.source, alerts, id) } else { Vec::new() };
+        let readings = if self.knows_unknown {
+            self.read(context, received.source, alerts, id)
+        } else {
+            Vec::new()
+        };
         if self.knows_unknown && readings.is_empty() {
-            let decision = context.log.record(DecisionKind::Ignored, "the alert has ended here already").group(id);
+            let decision = context
+                .log
+                .record(DecisionKind::Ignored, "the alert has ended here already")
+                .group(id);
             return decision.alerts(merge::keys(alerts.iter().copied()));
         }
-        let merged: Vec<&Alert> = readings.iter().map(|reading| reading.merged.as_ref()).collect();
+        let merged: Vec<&Alert> = readings
+            .iter()
+            .map(|reading| reading.merged.as_ref())
+            .collect();
         let alerts = if self.knows_unknown { &merged } else { alerts };
         if !self.groups.contains_key(id) {
-            let ended_before_start =
-                |alert: &&Alert| alert.status == Status::Resolved && alert.starts_at < first_event_at;
+            let ended_before_start = |alert: &&Alert| {
+                alert.status == Status::Resolved && alert.starts_at < first_event_at
+            };
             if alerts.iter().all(ended_before_start) && received.webhook.truncated_alerts == 0 {
                 let (kind, reason) = Change::BeforeStart.decision();
                 let decision = context.log.record(kind, reason).group(id);
@@ -130,9 +161,14 @@ impl State {
         let heartbeats = self.heartbeats(context, source);
         let reader = Reader::new(self, id, &heartbeats, context.at);
         let ended = self.senders.get(source).map(|sender| &sender.ended);
-        let readings: Vec<Reading<'a>> = alerts.iter().filter_map(|alert| reader.read(alert, ended)).collect();
+        let readings: Vec<Reading<'a>> = alerts
+            .iter()
+            .filter_map(|alert| reader.read(alert, ended))
+            .collect();
         if let Some(sender) = self.senders.get_mut(source) {
-            let firing = readings.iter().filter(|reading| reading.merged.status == Status::Firing);
+            let firing = readings
+                .iter()
+                .filter(|reading| reading.merged.status == Status::Firing);
             firing.for_each(|reading| sender.ended.forget(&reading.merged.fingerprint));
         }
         readings
@@ -148,23 +184,38 @@ impl State {
         id: &GroupId,
     ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
-        let is_finished = self.groups.get(id).is_none_or(|group| self.index.is_finished(id, group));
+        let is_finished = self
+            .groups
+            .get(id)
+            .is_none_or(|group| self.index.is_finished(id, group));
         let mut group = self.take_out(id).unwrap_or_default();
         let at = context.at;
         // A group that was not open has no alert that inhibits others.
         let revision_before = if group.open { group.revision } else { 0 };
         let (unknown_before, held_before) = (group.unknown().count(), group.maintenance_until);
-        GroupUpdate { context, received, id, first_event_at, readings }.run(&mut group, alerts, is_finished);
-        let ended = readings.iter().filter(|reading| reading.merged.status == Status::Resolved);
+        GroupUpdate {
+            context,
+            received,
+            id,
+            first_event_at,
+            readings,
+        }
+        .run(&mut group, alerts, is_finished);
+        let ended = readings
+            .iter()
+            .filter(|reading| reading.merged.status == Status::Resolved);
         let ended: Vec<AlertKey> = ended.map(|reading| alert_key(&reading.merged)).collect();
         self.record_ends(&group, &ended.iter().collect());
         if group.open {
             group.maintenance_until = self.maintenance_until(&group, context.policy, at);
         }
-        if group.firing().any(|alert| alert.severity == Severity::Critical && alert.fired_revision > revision_before) {
+        if group.firing().any(|alert| {
+            alert.severity == Severity::Critical && alert.fired_revision > revision_before
+        }) {
             self.retry_stopped_targets(&group, at);
         }
-        let needs_review = group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());
+        let needs_review =
+            group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());
         let (unknown, held) = (group.unknown().count(), group.maintenance_until);
         self.put_back(context.policy, id.clone(), group);
         self.update_inhibitions(context, id, revision_before);
@@ -182,11 +233,13 @@ impl State {
     /// Whether the group of a webhook is known, or there is room for a new one.
     pub(crate) fn has_room(&self, source: &str, webhook: &Webhook, policy: &Policy) -> bool {
         self.has_room_for_group(policy)
-            || self.known_group(source, webhook, &webhook.alerts.iter().collect::<Vec<_>>()).is_some()
+            || self
+                .known_group(source, webhook, &webhook.alerts.iter().collect::<Vec<_>>())
+                .is_some()
     }
 
-    /// The id of the webhook's group. If the sender's routes were edited, a known group has a new group key, which is then stored
-    /// as an alias.
+    /// The id of the webhook's group. If the sender's routes were edited, a known group has a new
+    /// group key, which is then stored as an alias.
     pub(super) fn find_group(
         &mut self,
         context: &mut Context<'_>,
@@ -194,11 +247,18 @@ impl State {
         alerts: &[&Alert],
     ) -> GroupId {
         let id = group_id(received.source, received.webhook);
-        let Some(known) = self.known_group(received.source, received.webhook, alerts) else { return id };
+        let Some(known) = self.known_group(received.source, received.webhook, alerts) else {
+            return id;
+        };
         if id != known && !self.aliases.contains_key(&id) {
-            let reason =
-                format!("the group key is new, but labels and an alert are known: {}", received.webhook.group_key);
-            context.log.record(DecisionKind::Adopted, reason).group(&known);
+            let reason = format!(
+                "the group key is new, but labels and an alert are known: {}",
+                received.webhook.group_key
+            );
+            context
+                .log
+                .record(DecisionKind::Adopted, reason)
+                .group(&known);
             if self.aliases.len() >= MAX_ALIASES {
                 self.aliases.pop_first();
             }
@@ -207,21 +267,34 @@ impl State {
         known
     }
 
-    /// The known group that a webhook is about: the one with its group key, or else an open one with the same labels and a common
-    /// alert.
+    /// The known group that a webhook is about: the one with its group key, or else an open one
+    /// with the same labels and a common alert.
     fn known_group(&self, source: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
         let id = group_id(source, webhook);
         if self.groups.contains_key(&id) {
             return Some(id);
         }
-        if let Some(known) = self.aliases.get(&id).filter(|known| self.groups.contains_key(known)) {
+        if let Some(known) = self
+            .aliases
+            .get(&id)
+            .filter(|known| self.groups.contains_key(known))
+        {
             return Some(known.clone());
         }
         let fingerprints: BTreeSet<&str> = alerts.iter().map(|alert| &*alert.fingerprint).collect();
-        let has_common_alert =
-            |group: &Group| group.firing().any(|known| fingerprints.contains(&*known.key.fingerprint));
-        let same_labels = self.index.with_labels(source, &webhook.receiver, &webhook.group_labels);
-        let is_same = |id: &&GroupId| self.groups.get(id).is_some_and(|group| group.open && has_common_alert(group));
+        let has_common_alert = |group: &Group| {
+            group
+                .firing()
+                .any(|known| fingerprints.contains(&*known.key.fingerprint))
+        };
+        let same_labels = self
+            .index
+            .with_labels(source, &webhook.receiver, &webhook.group_labels);
+        let is_same = |id: &&GroupId| {
+            self.groups
+                .get(id)
+                .is_some_and(|group| group.open && has_common_alert(group))
+        };
         same_labels.take(MAX_COMPARED).find(is_same).cloned()
     }
 
@@ -232,17 +305,25 @@ impl State {
         }
     }
 
-    /// Records whether the Prometheus of a Watchdog alert runs, and applies what that says about other alerts.
+    /// Records whether the Prometheus of a Watchdog alert runs, and applies what that says about
+    /// other alerts.
     fn read_watchdog(&mut self, context: &mut Context<'_>, source: &str, watchdog: &Alert) {
-        let Some(sender) = self.senders.get_mut(source) else { return };
+        let Some(sender) = self.senders.get_mut(source) else {
+            return;
+        };
         let report = Report::of(watchdog);
-        if let Some(heartbeat) = sender.record_heartbeat(watchdog, report.as_ref(), context.policy, context.at) {
+        if let Some(heartbeat) =
+            sender.record_heartbeat(watchdog, report.as_ref(), context.policy, context.at)
+        {
             self.apply_report(context, source, &heartbeat, report.as_ref());
         }
     }
 
     fn record_watchdog(&mut self, context: &mut Context<'_>, source: &str) {
-        context.log.record(DecisionKind::Heartbeat, format!("the Watchdog alert of {source} arrived"));
+        context.log.record(
+            DecisionKind::Heartbeat,
+            format!("the Watchdog alert of {source} arrived"),
+        );
         if let Some(sender) = self.senders.get_mut(source) {
             sender.record_watchdog(context.at);
         }

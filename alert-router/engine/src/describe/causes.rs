@@ -1,4 +1,5 @@
-//! Why alerts are unknown: the alert that fires because their data is missing. It is derived from the groups when it is needed.
+//! Why alerts are unknown: the alert that fires because their data is missing. It is derived from
+//! the groups when it is needed.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +32,10 @@ pub(crate) struct Causes<'a> {
 
 impl<'a> Causes<'a> {
     pub(crate) fn new(state: &'a State) -> Self {
-        let mut causes = Self { by_sender: BTreeMap::new(), by_host: BTreeMap::new() };
+        let mut causes = Self {
+            by_sender: BTreeMap::new(),
+            by_host: BTreeMap::new(),
+        };
         for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
             for alert in group.firing().filter(|alert| !alert.is_unknown()) {
                 causes.add(id, group, alert);
@@ -42,12 +46,22 @@ impl<'a> Causes<'a> {
 
     fn add(&mut self, id: &'a GroupId, group: &'a Group, alert: &'a TrackedAlert) {
         if group.source == OWN_SOURCE {
-            let sender = alert.labels.get("about").and_then(|about| about.strip_prefix(SILENT));
+            let sender = alert
+                .labels
+                .get("about")
+                .and_then(|about| about.strip_prefix(SILENT));
             return self.by_sender.extend(sender.map(|sender| (sender, id)));
         }
-        let rank = CAUSES.iter().position(|name| alert.labels.get("alertname") == Some(name));
-        if let Some((rank, host)) = rank.and_then(|rank| Some((rank, affected_object::host(&alert.labels)?))) {
-            let known = self.by_host.entry((&group.source, host)).or_insert((rank, id));
+        let rank = CAUSES
+            .iter()
+            .position(|name| alert.labels.get("alertname") == Some(name));
+        if let Some((rank, host)) =
+            rank.and_then(|rank| Some((rank, affected_object::host(&alert.labels)?)))
+        {
+            let known = self
+                .by_host
+                .entry((&group.source, host))
+                .or_insert((rank, id));
             *known = (*known).min((rank, id));
         }
     }
@@ -71,15 +85,24 @@ impl<'a> Causes<'a> {
     ) -> Option<&'a GroupId> {
         let of_host = |alert: &TrackedAlert| {
             let host = affected_object::host(&alert.labels)?;
-            self.by_host.get(&(group.source.as_str(), host)).map(|(_, cause)| *cause)
+            self.by_host
+                .get(&(group.source.as_str(), host))
+                .map(|(_, cause)| *cause)
         };
         let of_sender = self.by_sender.get(group.source.as_str()).copied();
-        of_sender.or_else(|| alerts.find_map(of_host)).filter(|cause| *cause != id)
+        of_sender
+            .or_else(|| alerts.find_map(of_host))
+            .filter(|cause| *cause != id)
     }
 }
 
 /// Whether a group may be the cause of others.
 pub(crate) fn may_be_cause(group: &Group) -> bool {
-    let is_cause = |alert: &TrackedAlert| alert.labels.get("alertname").is_some_and(|name| CAUSES.contains(&name));
+    let is_cause = |alert: &TrackedAlert| {
+        alert
+            .labels
+            .get("alertname")
+            .is_some_and(|name| CAUSES.contains(&name))
+    };
     group.open && (group.source == OWN_SOURCE || group.firing().any(is_cause))
 }

@@ -11,7 +11,8 @@ use crate::text::{clean, cut, units};
 
 /// How many alerts are named after the first, if there is room.
 const MAX_OTHERS: usize = 3;
-/// The text of the first alert is not cut to less than this for the names of others, in UTF-16 units.
+/// The text of the first alert is not cut to less than this for the names of others, in UTF-16
+/// units.
 const MIN_FIRST: usize = 32;
 /// The longest name in brackets, in UTF-16 units.
 const MAX_NAME: usize = 24;
@@ -26,8 +27,13 @@ pub(super) fn text(alerts: &[&TrackedAlert], room: usize) -> String {
     first_and_names(alerts, room)
 }
 
-/// One line of `room` UTF-16 units for each alert, made of its full text. Lines that would be equal get a label that differs.
-pub(crate) fn distinct_lines(alerts: &[&TrackedAlert], full_texts: &[String], room: usize) -> Vec<String> {
+/// One line of `room` UTF-16 units for each alert, made of its full text. Lines that would be equal
+/// get a label that differs.
+pub(crate) fn distinct_lines(
+    alerts: &[&TrackedAlert],
+    full_texts: &[String],
+    room: usize,
+) -> Vec<String> {
     let mut lines: Vec<String> = full_texts.iter().map(|text| cut(text, room)).collect();
     let mut equal: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, line) in lines.iter().enumerate() {
@@ -35,9 +41,14 @@ pub(crate) fn distinct_lines(alerts: &[&TrackedAlert], full_texts: &[String], ro
     }
     for indexes in equal.into_values().filter(|indexes| indexes.len() > 1) {
         let same_line: Vec<_> = indexes.iter().map(|index| alerts[*index]).collect();
-        let Some(label) = distinguishing_label(&same_line) else { continue };
+        let Some(label) = distinguishing_label(&same_line) else {
+            continue;
+        };
         for index in indexes {
-            let value = cut(&clean(alerts[index].labels.get(&label).unwrap_or("none")), MAX_NAME);
+            let value = cut(
+                &clean(alerts[index].labels.get(&label).unwrap_or("none")),
+                MAX_NAME,
+            );
             let suffix = format!(" ({} {value})", cut(&clean(&label), MAX_NAME));
             lines[index] = cut(&lines[index], room.saturating_sub(units(&suffix))) + &suffix;
         }
@@ -47,10 +58,24 @@ pub(crate) fn distinct_lines(alerts: &[&TrackedAlert], full_texts: &[String], ro
 
 /// The label with the most different values; of several, one that is specific to the alert.
 fn distinguishing_label(alerts: &[&TrackedAlert]) -> Option<String> {
-    let names: BTreeSet<&str> = alerts.iter().flat_map(|alert| alert.labels.iter().map(|(name, _)| name)).collect();
-    let values = |name: &str| alerts.iter().map(|alert| alert.labels.get(name)).collect::<BTreeSet<_>>().len();
-    let ranked = names.into_iter().map(|name| (values(name), is_specific(name), name));
-    ranked.filter(|(values, ..)| *values > 1).max().map(|(_, _, name)| name.to_owned())
+    let names: BTreeSet<&str> = alerts
+        .iter()
+        .flat_map(|alert| alert.labels.iter().map(|(name, _)| name))
+        .collect();
+    let values = |name: &str| {
+        alerts
+            .iter()
+            .map(|alert| alert.labels.get(name))
+            .collect::<BTreeSet<_>>()
+            .len()
+    };
+    let ranked = names
+        .into_iter()
+        .map(|name| (values(name), is_specific(name), name));
+    ranked
+        .filter(|(values, ..)| *values > 1)
+        .max()
+        .map(|(_, _, name)| name.to_owned())
 }
 
 /// The first alert as a sentence, and the names of the others as far as there is room.
@@ -58,14 +83,20 @@ fn first_and_names(alerts: &[&TrackedAlert], room: usize) -> String {
     let (first, others) = (ThirdParty::new(alerts[0]), alerts.len() - 1);
     let (sentence, headline) = (first.sentence(), first.headline());
     let clause = first_clause(&headline).to_owned();
-    let sentences =
-        if summary_has_place(alerts[0]) { vec![full_text(alerts[0])] } else { vec![sentence, headline, clause] };
+    let sentences = if summary_has_place(alerts[0]) {
+        vec![full_text(alerts[0])]
+    } else {
+        vec![sentence, headline, clause]
+    };
     let (noun, names) = name_others(alerts);
     let more = format!(", and {others} more{noun}");
     for shown in (1..=names.len()).rev() {
         let rest = if shown < others { ", …" } else { "" };
         let ending = format!("{more} ({}{rest})", names[..shown].join(", "));
-        if let Some(sentence) = sentences.iter().find(|sentence| units(sentence) + units(&ending) <= room) {
+        if let Some(sentence) = sentences
+            .iter()
+            .find(|sentence| units(sentence) + units(&ending) <= room)
+        {
             return format!("{sentence}{ending}");
         }
     }
@@ -73,10 +104,16 @@ fn first_and_names(alerts: &[&TrackedAlert], room: usize) -> String {
     format!("{}{more}", cut(shortest, room.saturating_sub(units(&more))))
 }
 
-/// The noun for the other alerts (` pods`, or ` alerts` if their kinds differ) and the names of some of them.
+/// The noun for the other alerts (` pods`, or ` alerts` if their kinds differ) and the names of
+/// some of them.
 fn name_others(alerts: &[&TrackedAlert]) -> (String, Vec<String>) {
-    let objects: Vec<_> = alerts.iter().map(|alert| AffectedObject::from_labels(&alert.labels)).collect();
-    let [Some(first), others @ ..] = &objects[..] else { return (noun_for("alert", alerts.len() - 1), Vec::new()) };
+    let objects: Vec<_> = alerts
+        .iter()
+        .map(|alert| AffectedObject::from_labels(&alert.labels))
+        .collect();
+    let [Some(first), others @ ..] = &objects[..] else {
+        return (noun_for("alert", alerts.len() - 1), Vec::new());
+    };
     let mut noun = first.kind.noun;
     let mut names: Vec<String> = Vec::new();
     for other in others {
@@ -98,35 +135,51 @@ fn noun_for(noun: &str, count: usize) -> String {
     }
 }
 
-/// One clause for alerts whose first clauses differ only in the value of one label: `{n} {label}s … (values)`.
+/// One clause for alerts whose first clauses differ only in the value of one label:
+/// `{n} {label}s … (values)`.
 fn same_clause(alerts: &[&TrackedAlert], room: usize) -> Option<String> {
     let texts: Vec<String> = alerts.iter().map(|alert| full_text(alert)).collect();
-    let clauses = texts.iter().map(|text| split_place(text)).map(|(place, rest)| (place, first_clause(rest)));
+    let clauses = texts
+        .iter()
+        .map(|text| split_place(text))
+        .map(|(place, rest)| (place, first_clause(rest)));
     let clauses: Vec<(&str, &str)> = clauses.collect();
     let (first_place, first) = *clauses.first()?;
     let label = naming_label(alerts)?;
-    let values: Vec<String> = alerts.iter().map(|alert| label_value(alert, &label)).collect();
+    let values: Vec<String> = alerts
+        .iter()
+        .map(|alert| label_value(alert, &label))
+        .collect();
     if host(&alerts[0].labels).is_some_and(|host| host == values[0]) {
         let same = clauses.iter().all(|(_, clause)| *clause == first);
-        return same.then(|| with_names(&format!("{first} on {} hosts", alerts.len()), &values, room));
+        return same
+            .then(|| with_names(&format!("{first} on {} hosts", alerts.len()), &values, room));
     }
     const PLACEHOLDER: &str = "\u{1}";
-    let without_value = |clause: &str, value: &str| clause.replacen(&format!("{label} {value}"), PLACEHOLDER, 1);
+    let without_value =
+        |clause: &str, value: &str| clause.replacen(&format!("{label} {value}"), PLACEHOLDER, 1);
     let template = without_value(first, &values[0]);
-    let same = clauses
-        .iter()
-        .zip(&values)
-        .all(|((place, clause), value)| *place == first_place && without_value(clause, value) == template);
+    let same = clauses.iter().zip(&values).all(|((place, clause), value)| {
+        *place == first_place && without_value(clause, value) == template
+    });
     (same && template.contains(PLACEHOLDER)).then(|| {
-        let clause = template.replacen(PLACEHOLDER, &format!("{} {}", alerts.len(), plural(&label)), 1);
+        let clause = template.replacen(
+            PLACEHOLDER,
+            &format!("{} {}", alerts.len(), plural(&label)),
+            1,
+        );
         with_names(&format!("{first_place}: {clause}"), &values, room)
     })
 }
 
-/// For other alerts of our convention: `home/wiki: has been down for 15 min, also home/photos`. Those without room are counted.
+/// For other alerts of our convention: `home/wiki: has been down for 15 min, also home/photos`.
+/// Those without room are counted.
 fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
     let (first, others) = (place_and_clause(&full_text(alerts[0])), alerts.len() - 1);
-    let names = alerts[1..].iter().take(MAX_OTHERS).map(|other| names_beside(other, alerts[0]));
+    let names = alerts[1..]
+        .iter()
+        .take(MAX_OTHERS)
+        .map(|other| names_beside(other, alerts[0]));
     let (long, short): (Vec<String>, Vec<String>) = names.unzip();
     let ending = |names: &[String]| match others - names.len() {
         0 => format!(", also {}", names.join(", ")),
@@ -136,17 +189,30 @@ fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
         return first + &ending(&long);
     }
     // The first text is cut only if that makes room for all names.
-    let least = |shown: usize| if shown == others { units(&first).min(MIN_FIRST) } else { units(&first) };
-    let shown = (1..=short.len()).rev().find(|shown| least(*shown) + units(&ending(&short[..*shown])) <= room);
-    let ending = shown.map_or_else(|| format!(" and {others} more"), |shown| ending(&short[..shown]));
+    let least = |shown: usize| {
+        if shown == others {
+            units(&first).min(MIN_FIRST)
+        } else {
+            units(&first)
+        }
+    };
+    let shown = (1..=short.len())
+        .rev()
+        .find(|shown| least(*shown) + units(&ending(&short[..*shown])) <= room);
+    let ending = shown.map_or_else(
+        || format!(" and {others} more"),
+        |shown| ending(&short[..shown]),
+    );
     cut(&first, room.saturating_sub(units(&ending))) + &ending
 }
 
-/// A long and a short name for an alert in a line that begins with `first`. Both leave out what the two have in common.
+/// A long and a short name for an alert in a line that begins with `first`. Both leave out what the
+/// two have in common.
 fn names_beside(alert: &TrackedAlert, first: &TrackedAlert) -> (String, String) {
     let [text, first_text] = [alert, first].map(full_text);
-    let [(place, clause), (first_place, clause_of_first)] =
-        [&text, &first_text].map(|text| split_place(text)).map(|(place, rest)| (place, first_clause(rest)));
+    let [(place, clause), (first_place, clause_of_first)] = [&text, &first_text]
+        .map(|text| split_place(text))
+        .map(|(place, rest)| (place, first_clause(rest)));
     let short = match naming_label(&[alert, first]) {
         _ if place != first_place => place.to_owned(),
         Some(label) => label_value(alert, &label),
@@ -160,15 +226,25 @@ fn names_beside(alert: &TrackedAlert, first: &TrackedAlert) -> (String, String) 
     (long, short)
 }
 
-/// A label that has another value in each alert, so that it can name them. Labels of objects are preferred to those of hosts.
+/// A label that has another value in each alert, so that it can name them. Labels of objects are
+/// preferred to those of hosts.
 fn naming_label(alerts: &[&TrackedAlert]) -> Option<String> {
     let all_differ = |name: &&str| {
         let values: BTreeSet<_> = alerts.iter().map(|alert| alert.labels.get(name)).collect();
         values.len() == alerts.len() && !values.contains(&None)
     };
     let hosts = ["node", "instance", "host", "hostname", "nodename"];
-    let rank = |name: &str| OBJECT_LABELS.iter().position(|known| *known == name).unwrap_or(OBJECT_LABELS.len());
-    let names = alerts[0].labels.iter().map(|(name, _)| name).filter(all_differ);
+    let rank = |name: &str| {
+        OBJECT_LABELS
+            .iter()
+            .position(|known| *known == name)
+            .unwrap_or(OBJECT_LABELS.len())
+    };
+    let names = alerts[0]
+        .labels
+        .iter()
+        .map(|(name, _)| name)
+        .filter(all_differ);
     names
         .filter(|name| is_specific(name) || hosts.contains(name))
         .min_by_key(|name| (hosts.contains(name), rank(name)))
@@ -183,7 +259,8 @@ fn label_value(alert: &TrackedAlert, label: &str) -> String {
     }
 }
 
-/// A clause and, in brackets, as many names as there is room for. The clause is cut for the first two.
+/// A clause and, in brackets, as many names as there is room for. The clause is cut for the first
+/// two.
 fn with_names(clause: &str, names: &[String], room: usize) -> String {
     let in_brackets = |shown: usize| match names.len() - shown {
         0 => format!(" ({})", names.join(", ")),
@@ -197,5 +274,9 @@ fn with_names(clause: &str, names: &[String], room: usize) -> String {
 
 fn plural(noun: &str) -> String {
     let noun = clean(noun);
-    if noun.ends_with(['s', 'x']) { format!("{noun}es") } else { format!("{noun}s") }
+    if noun.ends_with(['s', 'x']) {
+        format!("{noun}es")
+    } else {
+        format!("{noun}s")
+    }
 }

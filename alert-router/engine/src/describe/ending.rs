@@ -1,4 +1,5 @@
-//! How the episode of a group ended. Replicas of an alert are told by their text, so this is not a part of `state`.
+//! How the episode of a group ended. Replicas of an alert are told by their text, so this is not a
+//! part of `state`.
 
 use std::collections::BTreeSet;
 
@@ -7,13 +8,23 @@ use crate::state::certainty::Ending;
 use crate::state::{Group, TrackedAlert};
 
 impl Group {
-    /// How the episode ended: like the alert of which the least is known. Of the replicas of an alert, one that saw health is enough.
+    /// How the episode ended: like the alert of which the least is known. Of the replicas of an
+    /// alert, one that saw health is enough.
     pub(crate) fn ending(&self) -> Ending {
-        let last_firings = || self.alerts.iter().filter(|alert| !alert.firing && !alert.superseded);
+        let last_firings = || {
+            self.alerts
+                .iter()
+                .filter(|alert| !alert.firing && !alert.superseded)
+        };
         let recovered = last_firings().filter(|alert| alert.ending() == Ending::Recovered);
         let recovered: BTreeSet<u64> = recovered.filter_map(replica_id).collect();
-        let counts = |alert: &&TrackedAlert| replica_id(alert).is_none_or(|id| !recovered.contains(&id));
-        last_firings().filter(counts).map(TrackedAlert::ending).max().unwrap_or_default()
+        let counts =
+            |alert: &&TrackedAlert| replica_id(alert).is_none_or(|id| !recovered.contains(&id));
+        last_firings()
+            .filter(counts)
+            .map(TrackedAlert::ending)
+            .max()
+            .unwrap_or_default()
     }
 
     /// Whether the episode is over, and fresh data showed health.

@@ -1,6 +1,7 @@
 //! The labels of an alert that stay when the pod of its exporter is replaced.
 //!
-//! A label is left out only if the others still name the thing. Otherwise one alert could hide, or silence, that about another thing.
+//! A label is left out only if the others still name the thing. Otherwise one alert could hide, or
+//! silence, that about another thing.
 
 use std::net::SocketAddr;
 
@@ -10,18 +11,25 @@ use super::thing::{GENERATED, deployment_of, owner_of_pod};
 use crate::state::PackedLabels;
 use crate::webhook::Labels;
 
-/// Labels of a pod that some scrape configurations copy. They change with each version of its workload.
-const OF_VERSION: [&str; 3] = ["pod_template_hash", "controller_revision_hash", "pod_template_generation"];
+/// Labels of a pod that some scrape configurations copy. They change with each version of its
+/// workload.
+const OF_VERSION: [&str; 3] = [
+    "pod_template_hash",
+    "controller_revision_hash",
+    "pod_template_generation",
+];
 /// Exporters whose `instance` is the address that they probe.
 const PROBERS: [&str; 4] = ["blackbox", "snmp", "ipmi", "probe"];
 
-/// What an alert, or a scrape target, is apart from the pod that reports it. Two with the same identity are one.
+/// What an alert, or a scrape target, is apart from the pod that reports it. Two with the same
+/// identity are one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub struct Identity {
     /// The labels that stay.
     pub labels: Labels,
-    /// A regular expression for the label `pod`, if its workload counts and the rest of its name does not.
+    /// A regular expression for the label `pod`, if its workload counts and the rest of its name
+    /// does not.
     pub pods: Option<String>,
 }
 
@@ -29,14 +37,19 @@ impl Identity {
     /// The identity of an alert. Outside Kubernetes that is all its labels.
     #[must_use]
     pub fn of(labels: &Labels) -> Self {
-        Self::if_movable(&labels.into()).unwrap_or_else(|| Self { labels: labels.clone(), pods: None })
+        Self::if_movable(&labels.into()).unwrap_or_else(|| Self {
+            labels: labels.clone(),
+            pods: None,
+        })
     }
 
     /// `None` if no label belongs to the reporter.
     pub(crate) fn if_movable(labels: &PackedLabels) -> Option<Self> {
         labels.get("instance")?;
         let reporter = Reporter::of(labels);
-        let pods = labels.get("pod").filter(|_| matches!(reporter, Reporter::Exporter | Reporter::Itself));
+        let pods = labels
+            .get("pod")
+            .filter(|_| matches!(reporter, Reporter::Exporter | Reporter::Itself));
         let pods = pods.and_then(pods_like);
         let changes = |name: &str| match name {
             "pod" if pods.is_some() => true,
@@ -44,17 +57,23 @@ impl Identity {
         };
         labels.iter().find(|(name, _)| changes(name))?;
         let lasting = labels.iter().filter(|(name, _)| !changes(name));
-        let labels = lasting.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        let labels = lasting
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect();
         Some(Self { labels, pods })
     }
 
     /// The name, operator and value of each matcher of a silence for it.
     pub fn matchers(&self) -> impl Iterator<Item = (&str, &'static str, &str)> {
-        let equal = self.labels.iter().map(|(name, value)| (name.as_str(), "=", value.as_str()));
+        let equal = self
+            .labels
+            .iter()
+            .map(|(name, value)| (name.as_str(), "=", value.as_str()));
         equal.chain(self.pods.as_deref().map(|pods| ("pod", "=~", pods)))
     }
 
-    /// Whether an alert is about the scraped pod itself. Another replica then says nothing about it while that pod exists.
+    /// Whether an alert is about the scraped pod itself. Another replica then says nothing about it
+    /// while that pod exists.
     #[must_use]
     pub fn is_about_reporter(labels: &Labels) -> bool {
         let labels = PackedLabels::from(labels);
@@ -80,7 +99,9 @@ fn changes_with_pod(labels: &PackedLabels, reporter: Reporter, name: &str) -> bo
         // A volume is reported by the kubelet of the node that has mounted it.
         (Reporter::Kubernetes, "instance" | "node") => has("persistentvolumeclaim") && has("job"),
         (Reporter::Kubernetes, _) => false,
-        (_, "instance") => labels.get("pod").is_some_and(|pod| is_replaceable_address(labels, reporter, pod)),
+        (_, "instance") => labels
+            .get("pod")
+            .is_some_and(|pod| is_replaceable_address(labels, reporter, pod)),
         (_, "node") => has("pod") && has("exported_node"),
         _ => OF_VERSION.contains(&name),
     }
@@ -89,19 +110,26 @@ fn changes_with_pod(labels: &PackedLabels, reporter: Reporter, name: &str) -> bo
 /// Whether `instance` is the address of the pod, and not needed to tell hosts apart.
 fn is_replaceable_address(labels: &PackedLabels, reporter: Reporter, pod: &str) -> bool {
     let has = |name: &str| labels.get(name).is_some();
-    let is_address = labels.get("instance").is_some_and(|instance| instance.parse::<SocketAddr>().is_ok());
-    let is_probed = has("target") || has("module") || PROBERS.iter().any(|prober| pod.contains(prober));
-    let is_of_daemon_set =
-        reporter == Reporter::NodeExporter || (deployment_of(pod).is_none() && owner_of_pod(pod) != pod);
+    let is_address = labels
+        .get("instance")
+        .is_some_and(|instance| instance.parse::<SocketAddr>().is_ok());
+    let is_probed =
+        has("target") || has("module") || PROBERS.iter().any(|prober| pod.contains(prober));
+    let is_of_daemon_set = reporter == Reporter::NodeExporter
+        || (deployment_of(pod).is_none() && owner_of_pod(pod) != pod);
     let names_node = ["node", "nodename", "kubernetes_node"].into_iter().any(has);
     is_address && !is_probed && (!is_of_daemon_set || names_node)
 }
 
-/// A regular expression for the pods of the same workload; `None` if the name of this one stays, as in a StatefulSet.
+/// A regular expression for the pods of the same workload; `None` if the name of this one stays, as
+/// in a StatefulSet.
 fn pods_like(pod: &str) -> Option<String> {
     let owner = deployment_of(pod).unwrap_or_else(|| owner_of_pod(pod));
-    let is_plain = owner.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    (owner != pod && is_plain).then(|| format!("{owner}-([013{GENERATED}]{{6,10}}-)?[{GENERATED}]{{5,15}}"))
+    let is_plain = owner
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    (owner != pod && is_plain)
+        .then(|| format!("{owner}-([013{GENERATED}]{{6,10}}-)?[{GENERATED}]{{5,15}}"))
 }
 
 #[cfg(test)]
@@ -110,17 +138,25 @@ mod tests {
 
     fn identity(text: &str) -> Identity {
         let pairs = text.split(' ').filter_map(|pair| pair.split_once('='));
-        Identity::of(&pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect())
+        Identity::of(
+            &pairs
+                .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                .collect(),
+        )
     }
 
     #[test]
     fn two_things_never_share_an_identity() {
-        let metrics =
-            "job=kube-state-metrics instance=10.1.0.7:8080 namespace=mon pod=kube-state-metrics-6d9f7c5b8-x2x4k";
-        let exporter = "job=pg-exporter instance=10.1.0.7:9187 namespace=a pod=pg-exporter-6d9f7c5b8-x2x4k";
+        let metrics = "job=kube-state-metrics instance=10.1.0.7:8080 namespace=mon pod=kube-state-metrics-6d9f7c5b8-x2x4k";
+        let exporter =
+            "job=pg-exporter instance=10.1.0.7:9187 namespace=a pod=pg-exporter-6d9f7c5b8-x2x4k";
         for (common, one, other) in [
             (metrics, "node=pi-1", "node=pi-2"),
-            (metrics, "deployment=wiki namespace=a", "deployment=wiki namespace=b"),
+            (
+                metrics,
+                "deployment=wiki namespace=a",
+                "deployment=wiki namespace=b",
+            ),
             (metrics, "pod=wiki-0", "pod=wiki-1"),
             (metrics, "service=a", "service=b"),
             (metrics, "endpoint=a", "endpoint=b"),
@@ -128,14 +164,41 @@ mod tests {
             (exporter, "namespace=a", "namespace=b"),
             (exporter, "", "pod=other-exporter-6d9f7c5b8-x2x4k"),
             (exporter, "instance=db-1:5432", "instance=db-2:5432"),
-            ("job=node-exporter pod=node-exporter-x2x4k", "instance=10.0.0.1:9100", "instance=10.0.0.2:9100"),
-            ("job=smartctl device=sda", "pod=smart-x2x4k instance=10.1.0.7:80", "pod=smart-q7wzn instance=10.1.1.7:80"),
-            ("job=ssh pod=blackbox-6d9f7c5b8-x2x4k", "instance=10.0.0.1:22", "instance=10.0.0.2:22"),
-            ("job=minio instance=10.1.0.7:80", "pod=minio-0", "pod=minio-1"),
-            ("job=kubelet", "instance=10.0.0.1:10250", "instance=10.0.0.2:10250"),
-            ("job=node", "instance=10.0.0.1:9100", "instance=10.0.0.2:9100"),
+            (
+                "job=node-exporter pod=node-exporter-x2x4k",
+                "instance=10.0.0.1:9100",
+                "instance=10.0.0.2:9100",
+            ),
+            (
+                "job=smartctl device=sda",
+                "pod=smart-x2x4k instance=10.1.0.7:80",
+                "pod=smart-q7wzn instance=10.1.1.7:80",
+            ),
+            (
+                "job=ssh pod=blackbox-6d9f7c5b8-x2x4k",
+                "instance=10.0.0.1:22",
+                "instance=10.0.0.2:22",
+            ),
+            (
+                "job=minio instance=10.1.0.7:80",
+                "pod=minio-0",
+                "pod=minio-1",
+            ),
+            (
+                "job=kubelet",
+                "instance=10.0.0.1:10250",
+                "instance=10.0.0.2:10250",
+            ),
+            (
+                "job=node",
+                "instance=10.0.0.1:9100",
+                "instance=10.0.0.2:9100",
+            ),
         ] {
-            assert_ne!(identity(&format!("{common} {one}")), identity(&format!("{common} {other}")));
+            assert_ne!(
+                identity(&format!("{common} {one}")),
+                identity(&format!("{common} {other}"))
+            );
         }
     }
 

@@ -1,10 +1,11 @@
 //! Describes alerts in plain text: which object is affected, and what is wrong with it.
 //!
-//! Every result is one line without control, zero-width or direction characters, whatever a label contained. `render` adds the
-//! markup of each target.
+//! Every result is one line without control, zero-width or direction characters, whatever a label
+//! contained. `render` adds the markup of each target.
 //!
-//! `summary` reads the annotations of rules that follow our convention. `third_party` makes a line for the alerts of other rule
-//! sets, with `affected_object` and `tidy`. `reporter` tells the exporter's labels from the object's. `combined` describes several alerts in one line.
+//! `summary` reads the annotations of rules that follow our convention. `third_party` makes a line
+//! for the alerts of other rule sets, with `affected_object` and `tidy`. `reporter` tells the
+//! exporter's labels from the object's. `combined` describes several alerts in one line.
 
 mod affected_object;
 pub(crate) mod causes;
@@ -27,7 +28,8 @@ pub use identity::Identity;
 pub(crate) use identity::may_change;
 pub(crate) use reporter::namespace_of_prometheus;
 pub(crate) use summary::{
-    action, description, full_text, resolved_text, short_text, split_place, summary_has_place, without_advice,
+    action, description, full_text, resolved_text, short_text, split_place, summary_has_place,
+    without_advice,
 };
 pub(crate) use thing::{deployment_of, thing_id};
 use third_party::ThirdParty;
@@ -37,20 +39,36 @@ use crate::state::heartbeat::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
 use crate::text::cut;
 
-/// The longest description of alerts, in UTF-16 units. It fits into the first line of a message, after the mark.
+/// The longest description of alerts, in UTF-16 units. It fits into the first line of a message,
+/// after the mark.
 pub(crate) const MAX_TEXT: usize = 107;
 /// The longest subject, in UTF-16 units.
 const MAX_SUBJECT: usize = 78;
 
-/// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it has neither evidence nor such a
-/// label. Without evidence the text counts, because `replica` may also name the thing that is broken.
+/// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it
+/// has neither evidence nor such a label. Without evidence the text counts, because `replica` may
+/// also name the thing that is broken.
 pub(crate) fn replica_id(alert: &TrackedAlert) -> Option<u64> {
-    if let Some(id) = alert.certainty.as_ref().and_then(|certainty| certainty.replica_id) {
+    if let Some(id) = alert
+        .certainty
+        .as_ref()
+        .and_then(|certainty| certainty.replica_id)
+    {
         return Some(id);
     }
-    alert.labels.iter().find(|(name, _)| REPLICA_LABELS.contains(name))?;
-    let others = alert.labels.iter().filter(|(name, _)| !REPLICA_LABELS.contains(name));
-    Some(hash_number(others.flat_map(|(name, value)| [name, value]).chain([short_text(alert).as_str()])))
+    alert
+        .labels
+        .iter()
+        .find(|(name, _)| REPLICA_LABELS.contains(name))?;
+    let others = alert
+        .labels
+        .iter()
+        .filter(|(name, _)| !REPLICA_LABELS.contains(name));
+    Some(hash_number(
+        others
+            .flat_map(|(name, value)| [name, value])
+            .chain([short_text(alert).as_str()]),
+    ))
 }
 
 /// Describes a group in one line: its firing alerts, or all alerts if none fires.
@@ -72,7 +90,8 @@ pub(crate) fn text_within(alerts: Vec<&TrackedAlert>, room: usize) -> String {
     }
 }
 
-/// The subject of the mails about a group. It contains no numbers that change, so that the mails of an episode form a thread.
+/// The subject of the mails about a group. It contains no numbers that change, so that the mails of
+/// an episode form a thread.
 pub(crate) fn subject(group: &Group) -> String {
     subject_of(relevant_alerts(group))
 }
@@ -95,20 +114,41 @@ pub(crate) fn headline(alerts: Vec<&TrackedAlert>, room: usize) -> String {
 
 /// How many alerts a group has. An alert that fired several times counts once.
 pub(crate) fn alert_count(group: &Group) -> usize {
-    group.alerts.iter().map(|alert| replica_id(alert).ok_or(&alert.key.fingerprint)).collect::<BTreeSet<_>>().len()
+    group
+        .alerts
+        .iter()
+        .map(|alert| replica_id(alert).ok_or(&alert.key.fingerprint))
+        .collect::<BTreeSet<_>>()
+        .len()
 }
 
-/// The firing alerts that are as unknown as the group, or all if none fires. Of these the ones that no other alert explains, or all if others explain every one.
+/// The firing alerts that are as unknown as the group, or all if none fires. Of these the ones that
+/// no other alert explains, or all if others explain every one.
 pub(crate) fn relevant_alerts(group: &Group) -> Vec<&TrackedAlert> {
     let is_unknown = group.unknown_since().is_some();
-    let firing: Vec<&TrackedAlert> =
-        group.firing().filter(|alert| !group.open || alert.is_unknown() == is_unknown).collect();
-    let alerts = if firing.is_empty() { group.alerts.iter().collect() } else { firing };
-    let uninhibited: Vec<&TrackedAlert> = alerts.iter().copied().filter(|alert| !alert.is_inhibited()).collect();
-    if uninhibited.is_empty() { alerts } else { uninhibited }
+    let firing: Vec<&TrackedAlert> = group
+        .firing()
+        .filter(|alert| !group.open || alert.is_unknown() == is_unknown)
+        .collect();
+    let alerts = if firing.is_empty() {
+        group.alerts.iter().collect()
+    } else {
+        firing
+    };
+    let uninhibited: Vec<&TrackedAlert> = alerts
+        .iter()
+        .copied()
+        .filter(|alert| !alert.is_inhibited())
+        .collect();
+    if uninhibited.is_empty() {
+        alerts
+    } else {
+        uninhibited
+    }
 }
 
-/// Sorts by severity, then by start, and keeps one of several firings or replicas of the same alert.
+/// Sorts by severity, then by start, and keeps one of several firings or replicas of the same
+/// alert.
 fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
     alerts.sort_by_key(|&alert| (Reverse(alert.severity), alert.started_at(), &alert.key));
     let mut known = BTreeSet::new();
@@ -118,16 +158,24 @@ fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
     alerts
 }
 
-/// The alert whose annotations are shown for the group: the most severe one that fires and that no other explains, of several the
-/// oldest. If none fires, the same of all alerts.
+/// The alert whose annotations are shown for the group: the most severe one that fires and that no
+/// other explains, of several the oldest. If none fires, the same of all alerts.
 pub(crate) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
     most_important(group.alerts.iter())
 }
 
 /// The one of these alerts that stands for all.
-pub(crate) fn most_important<'a>(alerts: impl Iterator<Item = &'a TrackedAlert>) -> Option<&'a TrackedAlert> {
+pub(crate) fn most_important<'a>(
+    alerts: impl Iterator<Item = &'a TrackedAlert>,
+) -> Option<&'a TrackedAlert> {
     alerts.max_by_key(|alert| {
-        (alert.firing, !alert.is_inhibited(), alert.severity, !alert.is_unknown(), Reverse(alert.started_at()))
+        (
+            alert.firing,
+            !alert.is_inhibited(),
+            alert.severity,
+            !alert.is_unknown(),
+            Reverse(alert.started_at()),
+        )
     })
 }
 
@@ -135,5 +183,7 @@ pub(crate) fn most_important<'a>(alerts: impl Iterator<Item = &'a TrackedAlert>)
 pub(crate) fn group_host(group: &Group) -> Option<String> {
     let mut hosts = group.firing().map(|alert| host(&alert.labels));
     let first = hosts.next()??;
-    hosts.all(|host| host.as_ref() == Some(&first)).then_some(first)
+    hosts
+        .all(|host| host.as_ref() == Some(&first))
+        .then_some(first)
 }

@@ -19,10 +19,15 @@ pub(crate) fn of(alert: &TrackedAlert) -> Vec<String> {
 
 /// The same in a form on which all reporters agree: `Odin.home.arpa` is `odin`.
 pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
-    of(alert).iter().take(MAX_NODES).map(|name| short(name).to_ascii_lowercase()).collect()
+    of(alert)
+        .iter()
+        .take(MAX_NODES)
+        .map(|name| short(name).to_ascii_lowercase())
+        .collect()
 }
 
-/// By how much an alert may fire before the one that says best what is wrong with its node. That one comes within 14 minutes.
+/// By how much an alert may fire before the one that says best what is wrong with its node. That
+/// one comes within 14 minutes.
 pub(crate) fn head_start(alert: &TrackedAlert) -> Duration {
     let minutes = match alert.labels.get("alertname") {
         Some("KubeAggregatedAPIDown") => 7,

@@ -1,7 +1,8 @@
 //! Which labels of an alert only say who has reported it.
 //!
-//! The Prometheus operator gives each series `pod`, `container`, `namespace`, `service`, `endpoint` and `instance` of the scraped pod. If
-//! the series has such a label itself, that stays (`honorLabels`) or becomes `exported_…`. So the name of a label does not say whose it is.
+//! The Prometheus operator gives each series `pod`, `container`, `namespace`, `service`, `endpoint`
+//! and `instance` of the scraped pod. If the series has such a label itself, that stays
+//! (`honorLabels`) or becomes `exported_…`. So the name of a label does not say whose it is.
 
 use crate::state::PackedLabels;
 
@@ -18,7 +19,8 @@ const ON_NO_NODE: [&str; 10] = [
     "persistentvolumeclaim",
     "resourcequota",
 ];
-/// What the charts of kube-state-metrics call its port. Any other `endpoint` is an object that it reports.
+/// What the charts of kube-state-metrics call its port. Any other `endpoint` is an object that it
+/// reports.
 const PORTS: [&str; 5] = ["http", "https", "https-main", "http-metrics", "metrics"];
 
 /// The program whose metric an alert uses.
@@ -30,7 +32,8 @@ pub(super) enum Reporter {
     Kubernetes,
     /// The node exporter reports about its host.
     NodeExporter,
-    /// Another exporter reports about something else. Its namespace and service may be all that names that.
+    /// Another exporter reports about something else. Its namespace and service may be all that
+    /// names that.
     Exporter,
     /// A program reports about itself: `pod` is where it runs.
     Itself,
@@ -66,7 +69,8 @@ pub(crate) fn is_of_reporter(labels: &PackedLabels, name: &str) -> bool {
         _ if labels.get("instance").is_none() => false,
         Reporter::StateMetrics => is_of_state_metrics(labels, name),
         Reporter::NodeExporter => {
-            labels.get("pod").is_some() && ["pod", "container", "namespace", "service", "endpoint"].contains(&name)
+            labels.get("pod").is_some()
+                && ["pod", "container", "namespace", "service", "endpoint"].contains(&name)
         }
         Reporter::Kubernetes | Reporter::Exporter | Reporter::Itself => false,
     }
@@ -74,17 +78,32 @@ pub(crate) fn is_of_reporter(labels: &PackedLabels, name: &str) -> bool {
 
 fn is_of_state_metrics(labels: &PackedLabels, name: &str) -> bool {
     let has = |name: &str| labels.get(name).is_some();
-    let is_renamed = |name: &str| labels.iter().any(|(label, _)| label.strip_prefix("exported_") == Some(name));
-    let has_its_name = |name: &str| labels.get(name).is_some_and(|value| value.contains("state-metrics"));
+    let is_renamed = |name: &str| {
+        labels
+            .iter()
+            .any(|(label, _)| label.strip_prefix("exported_") == Some(name))
+    };
+    let has_its_name = |name: &str| {
+        labels
+            .get(name)
+            .is_some_and(|value| value.contains("state-metrics"))
+    };
     // The series about a pod have its `uid`, also those about the pod of kube-state-metrics.
     let is_about_pod = has("uid") || (has("pod") && !has_its_name("pod"));
     let is_on_no_node = || ON_NO_NODE.into_iter().any(has);
     match name {
         "instance" => true,
-        "pod" | "container" | "namespace" | "service" | "endpoint" | "node" if is_renamed(name) => true,
+        "pod" | "container" | "namespace" | "service" | "endpoint" | "node" if is_renamed(name) => {
+            true
+        }
         "pod" => !is_about_pod,
         "container" => !is_about_pod || has_its_name("container"),
-        "namespace" => !is_about_pod && !is_on_no_node() && !has("name") && (has("node") || has("persistentvolume")),
+        "namespace" => {
+            !is_about_pod
+                && !is_on_no_node()
+                && !has("name")
+                && (has("node") || has("persistentvolume"))
+        }
         "node" => !is_about_pod && (is_on_no_node() || has("persistentvolume")),
         "service" => has_its_name("service"),
         "endpoint" => labels.get(name).is_some_and(|port| PORTS.contains(&port)),

@@ -1,5 +1,5 @@
-//! Texts from the annotations of an alert's rule. By our convention `summary` is the whole line and begins with a place:
-//! `odin: pool tank DEGRADED, can lose 0 more disks`.
+//! Texts from the annotations of an alert's rule. By our convention `summary` is the whole line and
+//! begins with a place: `odin: pool tank DEGRADED, can lose 0 more disks`.
 
 use super::affected_object::host;
 use super::third_party::ThirdParty;
@@ -17,7 +17,8 @@ pub(crate) fn summary_has_place(alert: &TrackedAlert) -> bool {
     annotation(alert, "summary").is_some_and(|summary| !split_place(&summary).0.is_empty())
 }
 
-/// The full line of an alert: its summary, or a line made of labels and annotations for rules of other rule sets.
+/// The full line of an alert: its summary, or a line made of labels and annotations for rules of
+/// other rule sets.
 pub(crate) fn full_text(alert: &TrackedAlert) -> String {
     match annotation(alert, "summary") {
         Some(summary) if summary_has_place(alert) => summary,
@@ -42,7 +43,11 @@ pub(crate) fn resolved_text(alert: &TrackedAlert) -> Option<String> {
 pub(crate) fn description(alert: &TrackedAlert) -> Option<String> {
     let text = annotation(alert, "description")?;
     let labels = &alert.labels;
-    let text = if summary_has_place(alert) { text } else { tidy(&text, labels, host(labels).as_deref()) };
+    let text = if summary_has_place(alert) {
+        text
+    } else {
+        tidy(&text, labels, host(labels).as_deref())
+    };
     (!text.is_empty()).then_some(text)
 }
 
@@ -51,10 +56,13 @@ pub(crate) fn action(alert: &TrackedAlert) -> Option<String> {
     annotation(alert, "action")
 }
 
-/// Splits `odin: pool tank …` into the place and the rest. The place is empty if the text begins with a sentence.
+/// Splits `odin: pool tank …` into the place and the rest. The place is empty if the text begins
+/// with a sentence.
 pub(crate) fn split_place(text: &str) -> (&str, &str) {
     match text.split_once(": ") {
-        Some((place, rest)) if place.len() <= MAX_PLACE && !place.contains([',', '(', '"']) && !rest.is_empty() => {
+        Some((place, rest))
+            if place.len() <= MAX_PLACE && !place.contains([',', '(', '"']) && !rest.is_empty() =>
+        {
             (place, rest)
         }
         _ => ("", text),
@@ -79,7 +87,9 @@ pub(super) fn first_clause(text: &str) -> &str {
         match char {
             '(' | '[' => depth += 1,
             ')' | ']' => depth -= 1,
-            ',' | '.' | ';' if depth <= 0 && at > 0 && text[at + 1..].starts_with(' ') => return &text[..at],
+            ',' | '.' | ';' if depth <= 0 && at > 0 && text[at + 1..].starts_with(' ') => {
+                return &text[..at];
+            }
             _ => {}
         }
     }

@@ -11,7 +11,8 @@ const MAX_GENERATED: usize = 63;
 /// Labels that have another value in each pod.
 const OF_ONE_POD: [&str; 5] = ["uid", "id", "container_id", "pod_ip", "image_id"];
 
-/// A number that the alerts of one rule about one thing share, whatever their severity and the name of its pod.
+/// A number that the alerts of one rule about one thing share, whatever their severity and the name
+/// of its pod.
 pub(crate) fn thing_id(labels: &PackedLabels) -> u64 {
     let has_pod = labels.get("pod").is_some();
     let lasting = labels.iter().filter_map(|(name, value)| match name {
@@ -25,18 +26,23 @@ pub(crate) fn thing_id(labels: &PackedLabels) -> u64 {
     hash_number(lasting.flatten().chain(node(labels).as_deref()))
 }
 
-/// `wiki` for `wiki-6d9f7c5b8-x2x4k` of a deployment, `wiki-x2x4k` of a daemon set, and `wiki-29391234-x2x4k` of a cron job.
+/// `wiki` for `wiki-6d9f7c5b8-x2x4k` of a deployment, `wiki-x2x4k` of a daemon set, and
+/// `wiki-29391234-x2x4k` of a cron job.
 pub(super) fn owner_of_pod(name: &str) -> &str {
     let owner = without_suffix(name, |part| part.len() == 5 && is_generated(part));
     if owner == name {
         return name;
     }
-    without_suffix(owner, |part| is_scheduled_time(part) || ((6..=10).contains(&part.len()) && is_generated(part)))
+    without_suffix(owner, |part| {
+        is_scheduled_time(part) || ((6..=10).contains(&part.len()) && is_generated(part))
+    })
 }
 
 /// `wiki` for `wiki-6d9f7c5b8-x2x4k`; `None` for a pod that is not of a Deployment.
 pub(crate) fn deployment_of(pod: &str) -> Option<&str> {
-    let (before, last) = pod.rsplit_once('-').filter(|(_, last)| is_generated(last))?;
+    let (before, last) = pod
+        .rsplit_once('-')
+        .filter(|(_, last)| is_generated(last))?;
     // A name that is too long is cut before its last five characters.
     if pod.len() == MAX_GENERATED && last.len() > 5 {
         return Some(before);
@@ -55,7 +61,9 @@ fn is_scheduled_time(part: &str) -> bool {
 }
 
 fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {
-    name.rsplit_once('-').filter(|(_, suffix)| is_suffix(suffix)).map_or(name, |(before, _)| before)
+    name.rsplit_once('-')
+        .filter(|(_, suffix)| is_suffix(suffix))
+        .map_or(name, |(before, _)| before)
 }
 
 #[cfg(test)]
@@ -64,7 +72,12 @@ mod tests {
 
     #[test]
     fn only_the_generated_part_of_a_name_is_left_out() {
-        for name in ["wiki-6d9f7c5b8-x2x4k", "wiki-x2x4k", "wiki-29391234-x2x4k", "wiki"] {
+        for name in [
+            "wiki-6d9f7c5b8-x2x4k",
+            "wiki-x2x4k",
+            "wiki-29391234-x2x4k",
+            "wiki",
+        ] {
             assert_eq!(owner_of_pod(name), "wiki");
         }
         for name in ["wiki-0", "wiki-redis", "wiki-29391234", "-", ""] {
@@ -74,8 +87,15 @@ mod tests {
 
     #[test]
     fn the_address_of_a_host_tells_things_apart_and_that_of_a_pod_does_not() {
-        let id = |pod, instance| thing_id(&PackedLabels::new([("instance", instance), ("pod", pod)]));
-        assert_eq!(id("wiki-x2x4k", "10.1.0.7:80"), id("wiki-q7wzn", "10.1.0.8:80"));
-        assert_ne!(id("node-exporter-x2x4k", "10.0.0.1:9100"), id("node-exporter-q7wzn", "10.0.0.2:9100"));
+        let id =
+            |pod, instance| thing_id(&PackedLabels::new([("instance", instance), ("pod", pod)]));
+        assert_eq!(
+            id("wiki-x2x4k", "10.1.0.7:80"),
+            id("wiki-q7wzn", "10.1.0.8:80")
+        );
+        assert_ne!(
+            id("node-exporter-x2x4k", "10.0.0.1:9100"),
+            id("node-exporter-q7wzn", "10.0.0.2:9100")
+        );
     }
 }

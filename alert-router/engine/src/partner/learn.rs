@@ -16,22 +16,47 @@ use crate::time::Timestamp;
 
 /// What has to change here; `None` if nothing does.
 pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Option<Learned> {
-    let at = |id: &GroupId, group: &Group| GroupAt { id: id.clone(), episode: group.episode, revision: group.revision };
-    let orders = view.knowledge.maintenance.iter().filter(|(host, order)| state.partner.is_news(host, **order));
+    let at = |id: &GroupId, group: &Group| GroupAt {
+        id: id.clone(),
+        episode: group.episode,
+        revision: group.revision,
+    };
+    let orders = view
+        .knowledge
+        .maintenance
+        .iter()
+        .filter(|(host, order)| state.partner.is_news(host, **order));
     let maintenance = orders.map(|(host, order)| (host.clone(), *order)).collect();
-    let mut learned = Learned { maintenance, ..Learned::default() };
+    let mut learned = Learned {
+        maintenance,
+        ..Learned::default()
+    };
     learned.maintenance.sort_by_key(|(_, order)| order.version);
     for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
         for known in view.groups(id, group) {
-            learned.acknowledged.extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
-            learned.watched.extend(messages(group, known).into_iter().map(|found| (id.clone(), found)));
-            learned.ended.extend(end(state, group, known).map(|found| (at(id, group), found)));
+            learned
+                .acknowledged
+                .extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
+            learned.watched.extend(
+                messages(group, known)
+                    .into_iter()
+                    .map(|found| (id.clone(), found)),
+            );
+            learned
+                .ended
+                .extend(end(state, group, known).map(|found| (at(id, group), found)));
         }
     }
-    for target in policy.targets.keys().filter(|target| policy.is_shared(target)) {
+    for target in policy
+        .targets
+        .keys()
+        .filter(|target| policy.is_shared(target))
+    {
         for candidate in plan::candidates(state, policy, target, Timestamp(i64::MAX)) {
             let found = told(view, policy, target, &candidate);
-            learned.told.extend(found.map(|found| (at(candidate.id, candidate.group), found)));
+            learned
+                .told
+                .extend(found.map(|found| (at(candidate.id, candidate.group), found)));
         }
     }
     (learned != Learned::default()).then_some(learned)
@@ -39,23 +64,31 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
 
 /// It counts only for alerts that the person has seen.
 fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement> {
-    let theirs = known.acknowledgement.filter(|theirs| theirs.version > group.acknowledgement_version)?;
+    let theirs = known
+        .acknowledgement
+        .filter(|theirs| theirs.version > group.acknowledgement_version)?;
     let was_seen = group.firing().all(|alert| {
         let began_before = theirs.since.is_none_or(|since| alert.started_at() <= since);
-        known
-            .firing_of(alert)
-            .is_some_and(|(starts_at, lasts)| lasts && (began_before || starts_at == alert.senders_start()))
+        known.firing_of(alert).is_some_and(|(starts_at, lasts)| {
+            lasts && (began_before || starts_at == alert.senders_start())
+        })
     });
     (known.closed_at.is_none() && was_seen).then_some(theirs)
 }
 
-/// The partner's messages about the alerts that fire here, as far as they are new or have other reactions.
+/// The partner's messages about the alerts that fire here, as far as they are new or have other
+/// reactions.
 fn messages(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
     let mut all = group.watched.clone();
     for theirs in &with_own_starts(group, known) {
         let is_relevant = match group.watched.iter().find(|own| own.id == theirs.id) {
             Some(own) => !own.is_over,
-            None => !theirs.is_over && group.firing().any(|alert| theirs.shown.contains(&alert.firing_id())),
+            None => {
+                !theirs.is_over
+                    && group
+                        .firing()
+                        .any(|alert| theirs.shown.contains(&alert.firing_id()))
+            }
         };
         if is_relevant {
             watched::insert(&mut all, theirs);
@@ -65,11 +98,16 @@ fn messages(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
     all
 }
 
-/// The partner's messages. Two Prometheus give one firing different starts, so these are replaced if both routers edit the same message.
+/// The partner's messages. Two Prometheus give one firing different starts, so these are replaced
+/// if both routers edit the same message.
 fn with_own_starts(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
     let mut messages = known.watched.clone();
-    if messages.iter().any(|message| group.revision_of(message).is_some()) {
-        let starts: BTreeMap<u64, Timestamp> = group.firing().map(TrackedAlert::firing_id).collect();
+    if messages
+        .iter()
+        .any(|message| group.revision_of(message).is_some())
+    {
+        let starts: BTreeMap<u64, Timestamp> =
+            group.firing().map(TrackedAlert::firing_id).collect();
         let own = |theirs @ (alert, _): &FiringId| match starts.get(alert) {
             Some(start) if known.watched_firings.contains(theirs) => (*alert, *start),
             _ => *theirs,
@@ -77,23 +115,34 @@ fn with_own_starts(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
         for message in &mut messages {
             message.shown = message.shown.iter().map(own).collect();
             message.acknowledged = message.acknowledged.iter().map(own).collect();
-            message.silences.iter_mut().for_each(|silence| silence.firing = own(&silence.firing));
+            message
+                .silences
+                .iter_mut()
+                .for_each(|silence| silence.firing = own(&silence.firing));
         }
     }
     messages
 }
 
-/// The end that this router has missed. Alertmanager sends it again, unless it was restarted meanwhile. The router's own alerts end
-/// when each router sees that.
+/// The end that this router has missed. Alertmanager sends it again, unless it was restarted
+/// meanwhile. The router's own alerts end when each router sees that.
 fn end(state: &State, group: &Group, known: &KnownGroup) -> Option<End> {
-    let is_complete = group.firing().next().is_some() && group.truncated_alerts == 0 && group.dropped_alerts == 0;
+    let is_complete =
+        group.firing().next().is_some() && group.truncated_alerts == 0 && group.dropped_alerts == 0;
     let is_over = || group.firing().all(|alert| has_ended(known, group, alert));
-    let was_away = known.closed_at.is_some_and(|closed_at| closed_at < state.started_at);
+    let was_away = known
+        .closed_at
+        .is_some_and(|closed_at| closed_at < state.started_at);
     // Without evidence, a partner that was cut off from an exporter takes that for an end.
     let is_believed = |end: &End, alert: &TrackedAlert| {
         let is_proven = alert.evidence_id().is_some() && end.ending != Ending::NoLongerReported;
         is_proven || was_away || alert.doubt().is_some()
     };
-    let end = known.end.filter(|_| is_complete && !group.is_own() && is_over())?;
-    group.firing().all(|alert| is_believed(&end, alert)).then_some(end)
+    let end = known
+        .end
+        .filter(|_| is_complete && !group.is_own() && is_over())?;
+    group
+        .firing()
+        .all(|alert| is_believed(&end, alert))
+        .then_some(end)
 }

@@ -1,4 +1,5 @@
-//! What a router tells its partner. The two may be of different releases, so fields are only added, with a default.
+//! What a router tells its partner. The two may be of different releases, so fields are only added,
+//! with a default.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -18,7 +19,8 @@ use crate::time::Timestamp;
 /// A target that has accepted a message within this time is in use.
 const LATELY: Duration = Duration::from_secs(60);
 
-/// The answer of a router to its partner. Times are by its own clock, unless they are said to be the sender's.
+/// The answer of a router to its partner. Times are by its own clock, unless they are said to be
+/// the sender's.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartnerReport {
     /// Its role; `None` if it has no partner.
@@ -58,7 +60,8 @@ pub(super) struct Knowledge {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct KnownGroup {
-    /// The last firing of each alert: the hash of its fingerprint, its start by the sender's clock, and whether it lasts. Sorted.
+    /// The last firing of each alert: the hash of its fingerprint, its start by the sender's clock,
+    /// and whether it lasts. Sorted.
     pub(super) alerts: Vec<(u64, Timestamp, bool)>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) closed_at: Option<Timestamp>,
@@ -102,9 +105,13 @@ pub(super) struct KnownDelivery {
     pub(super) thread_root: Option<String>,
 }
 
-/// What both routers call a group. Its id may differ: one of them may have taken it from Alertmanager's API.
+/// What both routers call a group. Its id may differ: one of them may have taken it from
+/// Alertmanager's API.
 pub(super) fn group_key(id: &GroupId, group: &Group) -> String {
-    let labels = group.labels.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]);
+    let labels = group
+        .labels
+        .iter()
+        .flat_map(|(name, value)| [name.as_str(), value.as_str()]);
     if group.labels.is_empty() {
         id.0.clone()
     } else {
@@ -113,12 +120,19 @@ pub(super) fn group_key(id: &GroupId, group: &Group) -> String {
 }
 
 /// The report at `now`.
-pub(crate) fn report(state: &State, policy: &Policy, now: Timestamp, with_knowledge: bool) -> PartnerReport {
+pub(crate) fn report(
+    state: &State,
+    policy: &Policy,
+    now: Timestamp,
+    with_knowledge: bool,
+) -> PartnerReport {
     let target = |(name, target): (&TargetName, &TargetState)| {
         let report = PartnerTarget {
             waiting: !plan::due_since(state, policy, name, now).is_empty(),
             in_flight: target.in_flight.is_some(),
-            delivered: target.last_delivery_at.is_some_and(|at| now.since(at) < LATELY),
+            delivered: target
+                .last_delivery_at
+                .is_some_and(|at| now.since(at) < LATELY),
             failing: target.consecutive_failures > 0 || target.stop_reason.is_some(),
         };
         (name.clone(), report)
@@ -126,57 +140,110 @@ pub(crate) fn report(state: &State, policy: &Policy, now: Timestamp, with_knowle
     PartnerReport {
         role: policy.partner.as_ref().map(|partner| partner.role),
         now,
-        targets: state.target_states.iter().filter(|(name, _)| policy.is_shared(name)).map(target).collect(),
+        targets: state
+            .target_states
+            .iter()
+            .filter(|(name, _)| policy.is_shared(name))
+            .map(target)
+            .collect(),
         knowledge: with_knowledge.then(|| knowledge(state, policy)),
     }
 }
 
 fn knowledge(state: &State, policy: &Policy) -> Knowledge {
     let mut groups: BTreeMap<String, Vec<KnownGroup>> = BTreeMap::new();
-    for (id, group) in state.groups.iter().filter(|(_, group)| !group.is_about_partner()) {
-        let targets = state.target_states.iter().filter(|(name, _)| policy.is_shared(name));
-        let targets = targets.filter_map(|(name, _)| Some((name.clone(), delivery(state, policy, group, name)?)));
+    for (id, group) in state
+        .groups
+        .iter()
+        .filter(|(_, group)| !group.is_about_partner())
+    {
+        let targets = state
+            .target_states
+            .iter()
+            .filter(|(name, _)| policy.is_shared(name));
+        let targets = targets
+            .filter_map(|(name, _)| Some((name.clone(), delivery(state, policy, group, name)?)));
         let since = group.acknowledged_at.filter(|_| group.is_acknowledged());
         let version = group.acknowledgement_version;
-        groups.entry(group_key(id, group)).or_default().push(KnownGroup {
-            alerts: firings(group),
-            closed_at: group.closed_at.filter(|_| !group.open),
-            end: group.end.filter(|_| !group.open && !group.stale),
-            acknowledgement: (version > 0).then_some(Acknowledgement { version, since }),
-            watched: group.watched.clone(),
-            watched_firings: if group.watched.is_empty() { Firings::new() } else { group.firings_at(group.revision) },
-            sees_fault: group.open && group.firing().any(|alert| alert.doubt().is_none()),
-            targets: targets.collect(),
-        });
+        groups
+            .entry(group_key(id, group))
+            .or_default()
+            .push(KnownGroup {
+                alerts: firings(group),
+                closed_at: group.closed_at.filter(|_| !group.open),
+                end: group.end.filter(|_| !group.open && !group.stale),
+                acknowledgement: (version > 0).then_some(Acknowledgement { version, since }),
+                watched: group.watched.clone(),
+                watched_firings: if group.watched.is_empty() {
+                    Firings::new()
+                } else {
+                    group.firings_at(group.revision)
+                },
+                sees_fault: group.open && group.firing().any(|alert| alert.doubt().is_none()),
+                targets: targets.collect(),
+            });
     }
-    Knowledge { groups, maintenance: state.partner.orders.clone(), weekly_reports: state.weekly_reports.clone() }
+    Knowledge {
+        groups,
+        maintenance: state.partner.orders.clone(),
+        weekly_reports: state.weekly_reports.clone(),
+    }
 }
 
 /// Of a finished group only the history is left.
 fn firings(group: &Group) -> Vec<(u64, Timestamp, bool)> {
     let mut last: BTreeMap<u64, (Timestamp, bool)> = BTreeMap::new();
     if group.alerts.is_empty() {
-        last.extend(group.firings().map(|(alert, starts_at)| (alert, (starts_at, false))));
+        last.extend(
+            group
+                .firings()
+                .map(|(alert, starts_at)| (alert, (starts_at, false))),
+        );
     }
-    for alert in group.alerts.iter().filter(|alert| !alert.firing).chain(group.firing()) {
-        last.insert(alert_hash(&alert.key.fingerprint), (alert.senders_start(), alert.firing));
+    for alert in group
+        .alerts
+        .iter()
+        .filter(|alert| !alert.firing)
+        .chain(group.firing())
+    {
+        last.insert(
+            alert_hash(&alert.key.fingerprint),
+            (alert.senders_start(), alert.firing),
+        );
     }
-    last.into_iter().map(|(alert, (starts_at, firing))| (alert, starts_at, firing)).collect()
+    last.into_iter()
+        .map(|(alert, (starts_at, firing))| (alert, starts_at, firing))
+        .collect()
 }
 
-fn delivery(state: &State, policy: &Policy, group: &Group, target: &TargetName) -> Option<KnownDelivery> {
-    let pending = plan::pending_or_fallback(group, target, policy, &state.target_states).map(|pending| pending.kind);
+fn delivery(
+    state: &State,
+    policy: &Policy,
+    group: &Group,
+    target: &TargetName,
+) -> Option<KnownDelivery> {
+    let pending = plan::pending_or_fallback(group, target, policy, &state.target_states)
+        .map(|pending| pending.kind);
     let Some(sent) = group.delivery_state(target) else {
-        return Some(KnownDelivery { is_done: pending.is_none(), ..KnownDelivery::default() });
+        return Some(KnownDelivery {
+            is_done: pending.is_none(),
+            ..KnownDelivery::default()
+        });
     };
-    let announces = pending.is_some_and(|kind| kind.is_new_alert() || kind == Kind::Digest(Digest::Infos));
+    let announces =
+        pending.is_some_and(|kind| kind.is_new_alert() || kind == Kind::Digest(Digest::Infos));
     // An info alert joins its group without a message of its own.
     let is_untold = |alert: &&TrackedAlert| {
-        let is_news = alert.severity > Severity::Info && alert.news_revision() > sent.announced_revision;
+        let is_news =
+            alert.severity > Severity::Info && alert.news_revision() > sent.announced_revision;
         let needs_message = is_news || Some(alert.severity) > sent.sent_severity;
         alert.fired_revision > sent.announced_revision && (announces || needs_message)
     };
-    let untold = group.alerts.iter().filter(is_untold).map(|alert| alert_hash(&alert.key.fingerprint));
+    let untold = group
+        .alerts
+        .iter()
+        .filter(is_untold)
+        .map(|alert| alert_hash(&alert.key.fingerprint));
     let mut untold: Vec<u64> = untold.collect();
     untold.sort_unstable();
     (!sent.given_up).then(|| KnownDelivery {
@@ -196,14 +263,24 @@ impl Knowledge {
     /// Moves the times by the router's clock.
     pub(super) fn shift(&mut self, by_ms: i64) {
         let shift = |at: &mut Timestamp| *at = at.shifted(by_ms);
-        self.maintenance.values_mut().for_each(|order| shift(&mut order.until));
+        self.maintenance
+            .values_mut()
+            .for_each(|order| shift(&mut order.until));
         for group in self.groups.values_mut().flatten() {
-            let since = group.acknowledgement.iter_mut().flat_map(|acknowledgement| &mut acknowledgement.since);
+            let since = group
+                .acknowledgement
+                .iter_mut()
+                .flat_map(|acknowledgement| &mut acknowledgement.since);
             since.chain(&mut group.closed_at).for_each(shift);
             for sent in group.targets.values_mut() {
-                let message =
-                    sent.message.iter_mut().flat_map(|message| [&mut message.posted_at, &mut message.updated_at]);
-                message.chain(&mut sent.sent_at).chain(&mut sent.data_sent_at).for_each(shift);
+                let message = sent
+                    .message
+                    .iter_mut()
+                    .flat_map(|message| [&mut message.posted_at, &mut message.updated_at]);
+                message
+                    .chain(&mut sent.sent_at)
+                    .chain(&mut sent.data_sent_at)
+                    .for_each(shift);
             }
         }
     }
@@ -212,7 +289,12 @@ impl Knowledge {
 impl KnownGroup {
     /// The start of its last firing of an alert, and whether that lasts.
     pub(super) fn firing_of(&self, alert: &TrackedAlert) -> Option<(Timestamp, bool)> {
-        let index = self.alerts.binary_search_by_key(&alert_hash(&alert.key.fingerprint), |(alert, ..)| *alert).ok()?;
-        self.alerts.get(index).map(|(_, starts_at, firing)| (*starts_at, *firing))
+        let index = self
+            .alerts
+            .binary_search_by_key(&alert_hash(&alert.key.fingerprint), |(alert, ..)| *alert)
+            .ok()?;
+        self.alerts
+            .get(index)
+            .map(|(_, starts_at, firing)| (*starts_at, *firing))
     }
 }

@@ -1,4 +1,5 @@
-//! Whether the partner has sent a notification that is pending here. Whatever is not certain counts as not sent.
+//! Whether the partner has sent a notification that is pending here. Whatever is not certain counts
+//! as not sent.
 
 use std::time::Duration;
 
@@ -25,27 +26,40 @@ pub(super) fn told(
     candidate: &Candidate<'_>,
 ) -> Option<Told> {
     let nothing_sent = DeliveryState::default();
-    let own = candidate.group.delivery_state(target).unwrap_or(&nothing_sent);
-    view.groups(candidate.id, candidate.group).find_map(|known| {
-        let theirs = known.targets.get(target)?;
-        let both = Both { group: candidate.group, own, known, theirs, answers: view.targets.is_some() };
-        let what = both.what(candidate, policy)?;
-        // Without a message to edit, the end is complete.
-        let message = both.usable_message().filter(|_| what != What::End).cloned();
-        Some(Told {
-            target: target.clone(),
-            what,
-            sent_at: theirs.sent_at,
-            message,
-            thread_root: theirs.thread_root.clone(),
+    let own = candidate
+        .group
+        .delivery_state(target)
+        .unwrap_or(&nothing_sent);
+    view.groups(candidate.id, candidate.group)
+        .find_map(|known| {
+            let theirs = known.targets.get(target)?;
+            let both = Both {
+                group: candidate.group,
+                own,
+                known,
+                theirs,
+                answers: view.targets.is_some(),
+            };
+            let what = both.what(candidate, policy)?;
+            // Without a message to edit, the end is complete.
+            let message = both.usable_message().filter(|_| what != What::End).cloned();
+            Some(Told {
+                target: target.clone(),
+                what,
+                sent_at: theirs.sent_at,
+                message,
+                thread_root: theirs.thread_root.clone(),
+            })
         })
-    })
 }
 
 /// Whether the partner's episode, which is over, contained this firing.
 pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert) -> bool {
-    let (Some(closed_at), Some((starts_at, _))) = (known.closed_at, known.firing_of(alert)) else { return false };
-    // The Prometheus of a machine that returns may send its old alert before its router has asked the partner.
+    let (Some(closed_at), Some((starts_at, _))) = (known.closed_at, known.firing_of(alert)) else {
+        return false;
+    };
+    // The Prometheus of a machine that returns may send its old alert before its router has asked
+    // the partner.
     if let (Some(doubt), Some(end)) = (alert.doubt(), known.end)
         && doubt.reason == Reason::NoData
         && end.ending == Ending::Recovered
@@ -53,8 +67,8 @@ pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert)
     {
         return true;
     }
-    let began_before =
-        starts_at == alert.senders_start() || known.end.is_some_and(|end| alert.senders_start() < end.at);
+    let began_before = starts_at == alert.senders_start()
+        || known.end.is_some_and(|end| alert.senders_start() < end.at);
     // An alert can fire again with the same start.
     began_before && (!alert.firing || group.last_webhook_at < closed_at)
 }
@@ -72,42 +86,85 @@ struct Both<'a> {
 impl Both<'_> {
     fn what(&self, candidate: &Candidate<'_>, policy: &Policy) -> Option<What> {
         let severity = candidate.pending.severity;
-        let announcement = || Some(What::Announcement { severity, is_outdated: !self.has_same_alerts() });
+        let announcement = || {
+            Some(What::Announcement {
+                severity,
+                is_outdated: !self.has_same_alerts(),
+            })
+        };
         // The partner's warning does not announce a critical alert.
         let is_as_severe = self.theirs.severity >= Some(severity);
         match candidate.pending.kind {
-            Kind::Resolved | Kind::ResolvedLate | Kind::Digest(Digest::Infos) if self.has_sent_end() => Some(What::End),
-            Kind::Firing | Kind::Escalated | Kind::Joined if is_as_severe && self.knows_unannounced() => announcement(),
-            Kind::ResolvedLate | Kind::Digest(Digest::Infos) if is_as_severe && self.knows_unsent() => announcement(),
+            Kind::Resolved | Kind::ResolvedLate | Kind::Digest(Digest::Infos)
+                if self.has_sent_end() =>
+            {
+                Some(What::End)
+            }
+            Kind::Firing | Kind::Escalated | Kind::Joined
+                if is_as_severe && self.knows_unannounced() =>
+            {
+                announcement()
+            }
+            Kind::ResolvedLate | Kind::Digest(Digest::Infos)
+                if is_as_severe && self.knows_unsent() =>
+            {
+                announcement()
+            }
             Kind::Reminder if self.has_reminded(candidate, policy) => announcement(),
-            Kind::Repost if self.usable_message().is_some() && self.knows_all(self.group.uninhibited()) => {
+            Kind::Repost
+                if self.usable_message().is_some() && self.knows_all(self.group.uninhibited()) =>
+            {
                 Some(What::Message)
             }
-            Kind::Repost if self.theirs.message.is_none() && self.has_edited(policy) => Some(What::Content),
+            Kind::Repost if self.theirs.message.is_none() && self.has_edited(policy) => {
+                Some(What::Content)
+            }
             Kind::Edit if self.has_same_message() && self.has_edited(policy) => Some(What::Content),
-            Kind::Data if self.has_reported_data() => Some(What::Data { unknown: self.theirs.shows_unknown }),
+            Kind::Data if self.has_reported_data() => Some(What::Data {
+                unknown: self.theirs.shows_unknown,
+            }),
             _ => None,
         }
     }
 
-    /// Whether the partner has announced the alerts that this router has not. If none is new, it must have announced all.
+    /// Whether the partner has announced the alerts that this router has not. If none is new, it
+    /// must have announced all.
     fn knows_unannounced(&self) -> bool {
-        let mut new =
-            self.group.uninhibited().filter(|alert| alert.fired_revision > self.own.announced_revision).peekable();
-        if new.peek().is_some() { self.knows_all(new) } else { self.knows_all(self.group.uninhibited()) }
+        let mut new = self
+            .group
+            .uninhibited()
+            .filter(|alert| alert.fired_revision > self.own.announced_revision)
+            .peekable();
+        if new.peek().is_some() {
+            self.knows_all(new)
+        } else {
+            self.knows_all(self.group.uninhibited())
+        }
     }
 
-    /// Whether it has announced the alerts that fired since this router's last message, also those that have ended.
+    /// Whether it has announced the alerts that fired since this router's last message, also those
+    /// that have ended.
     fn knows_unsent(&self) -> bool {
-        let new = self.group.alerts.iter().filter(|alert| alert.fired_revision > self.own.sent_revision);
+        let new = self
+            .group
+            .alerts
+            .iter()
+            .filter(|alert| alert.fired_revision > self.own.sent_revision);
         self.knows_all(new.filter(|alert| !alert.is_inhibited() && !alert.superseded))
     }
 
-    /// The reminders of two routers are not due at the same time, so any message in the second half of the interval counts.
+    /// The reminders of two routers are not due at the same time, so any message in the second half
+    /// of the interval counts.
     fn has_reminded(&self, candidate: &Candidate<'_>, policy: &Policy) -> bool {
-        let Some(sent_at) = self.theirs.sent_at else { return false };
-        let interval = self.group.reminder_interval.unwrap_or(policy.reminders.interval(candidate.pending.severity));
-        candidate.pending.since.since(sent_at) < interval / 2 && self.knows_all(self.group.uninhibited())
+        let Some(sent_at) = self.theirs.sent_at else {
+            return false;
+        };
+        let interval = self
+            .group
+            .reminder_interval
+            .unwrap_or(policy.reminders.interval(candidate.pending.severity));
+        candidate.pending.since.since(sent_at) < interval / 2
+            && self.knows_all(self.group.uninhibited())
     }
 
     /// Only the standby leaves an edit to the other. If both did, each might rely on the other.
@@ -116,17 +173,22 @@ impl Both<'_> {
     }
 
     fn has_same_message(&self) -> bool {
-        self.own.main_message.as_ref().map(|own| &own.id) == self.theirs.message.as_ref().map(|theirs| &theirs.id)
+        self.own.main_message.as_ref().map(|own| &own.id)
+            == self.theirs.message.as_ref().map(|theirs| &theirs.id)
     }
 
     /// Whether it has said that data is missing or back, later than this router did.
     fn has_reported_data(&self) -> bool {
-        self.theirs.data_sent_at > self.own.data_sent_at.map(|at| at.after(SLACK)) && self.shows_the_same()
+        self.theirs.data_sent_at > self.own.data_sent_at.map(|at| at.after(SLACK))
+            && self.shows_the_same()
     }
 
     /// The partner's main message, unless it was seen to be deleted.
     fn usable_message(&self) -> Option<&MainMessage> {
-        self.theirs.message.as_ref().filter(|message| self.own.deleted_message.as_ref() != Some(&message.id))
+        self.theirs
+            .message
+            .as_ref()
+            .filter(|message| self.own.deleted_message.as_ref() != Some(&message.id))
     }
 
     /// Whether there are alerts, and the partner's messages have told a person of each.
@@ -136,7 +198,9 @@ impl Both<'_> {
     }
 
     fn knows(&self, alert: &TrackedAlert) -> bool {
-        let (Some(sent_at), Some((starts_at, lasts))) = (self.theirs.sent_at, self.known.firing_of(alert)) else {
+        let (Some(sent_at), Some((starts_at, lasts))) =
+            (self.theirs.sent_at, self.known.firing_of(alert))
+        else {
             return false;
         };
         let is_sent_since = |at: Timestamp| sent_at.after(SLACK) >= at;
@@ -146,15 +210,31 @@ impl Both<'_> {
             None if alert.firing && !lasts => false,
             // The partner may have missed the end before it.
             None if alert.announced_before => is_sent_since(alert.changed_at),
-            // Two Prometheus give the same firing different starts. A notice begins when its router learns of it.
-            None => is_same_start || is_sent_since(alert.started_at()) || (self.answers && self.group.is_notice()),
+            // Two Prometheus give the same firing different starts. A notice begins when its router
+            // learns of it.
+            None => {
+                is_same_start
+                    || is_sent_since(alert.started_at())
+                    || (self.answers && self.group.is_notice())
+            }
         };
-        is_same_firing && self.theirs.untold.binary_search(&alert_hash(&alert.key.fingerprint)).is_err()
+        is_same_firing
+            && self
+                .theirs
+                .untold
+                .binary_search(&alert_hash(&alert.key.fingerprint))
+                .is_err()
     }
 
-    /// Whether both episodes are over, and the partner has sent all that it had to. That may be nothing, as after a maintenance.
+    /// Whether both episodes are over, and the partner has sent all that it had to. That may be
+    /// nothing, as after a maintenance.
     fn has_sent_end(&self) -> bool {
-        let last_message = self.theirs.sent_at.max(self.theirs.message.as_ref().map(|message| message.updated_at));
+        let last_message = self.theirs.sent_at.max(
+            self.theirs
+                .message
+                .as_ref()
+                .map(|message| message.updated_at),
+        );
         let is_after_own = self.own.sent_at <= last_message.map(|at| at.after(SLACK));
         let mut alerts = self.group.alerts.iter().filter(|alert| !alert.superseded);
         let is_over = !self.group.open && self.known.closed_at.is_some() && self.theirs.is_done;
@@ -162,8 +242,14 @@ impl Both<'_> {
     }
 
     fn has_same_alerts(&self) -> bool {
-        let firing = self.known.alerts.iter().filter(|(.., lasts)| *lasts).count();
-        let fires_there = |alert: &TrackedAlert| self.known.firing_of(alert).is_some_and(|(_, lasts)| lasts);
+        let firing = self
+            .known
+            .alerts
+            .iter()
+            .filter(|(.., lasts)| *lasts)
+            .count();
+        let fires_there =
+            |alert: &TrackedAlert| self.known.firing_of(alert).is_some_and(|(_, lasts)| lasts);
         self.group.open == self.known.closed_at.is_none()
             && self.group.firing().count() == firing
             && self.group.firing().all(fires_there)

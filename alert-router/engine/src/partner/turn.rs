@@ -22,11 +22,14 @@ const LONG_WAIT: Duration = Duration::from_secs(40);
 const URGENT_STORM_WAIT: Duration = Duration::from_secs(60);
 /// The same for other notifications in a storm.
 const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
-/// After a machine is back, Prometheus and Alertmanager need some time to correct what they have said meanwhile.
+/// After a machine is back, Prometheus and Alertmanager need some time to correct what they have
+/// said meanwhile.
 const BACK_WAIT: Duration = Duration::from_secs(5 * 60);
-/// After a boot, the first alerts of Prometheus arrive within this time, and so does the end of one that was wrong.
+/// After a boot, the first alerts of Prometheus arrive within this time, and so does the end of one
+/// that was wrong.
 const ECHO_WAIT: Duration = Duration::from_secs(150);
-/// How long an alert from old samples waits after Alertmanager has dropped it. This is long enough for another reboot of Prometheus.
+/// How long an alert from old samples waits after Alertmanager has dropped it. This is long enough
+/// for another reboot of Prometheus.
 const LOST_ECHO_WAIT: Duration = Duration::from_secs(30 * 60);
 
 /// The notification for `target` at `now`. Without a `view` the partner must be asked first.
@@ -46,33 +49,49 @@ pub(crate) fn next(
     // The reason comes before what follows from it.
     let is_report = |candidate: &Candidate<'_>| candidate.group.is_about_partner();
     let only_report = |candidate: &Candidate<'_>| {
-        (is_report(candidate) && candidate.pending.kind.is_new_alert() && candidate.pending.failures == 0)
+        (is_report(candidate)
+            && candidate.pending.kind.is_new_alert()
+            && candidate.pending.failures == 0)
             .then_some(now)
     };
     if turn.is_down
-        && let report @ Next::Notification(_) = plan::next_of(state, policy, (target, now, max_single), &only_report)
+        && let report @ Next::Notification(_) =
+            plan::next_of(state, policy, (target, now, max_single), &only_report)
     {
         return report;
     }
-    let mut next =
-        plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn.begins_at(view, candidate) {
+    let mut next = plan::next_of(
+        state,
+        policy,
+        (target, now, max_single),
+        &|candidate| match turn.begins_at(view, candidate) {
             _ if is_report(candidate) => Some(now),
             at if at > now => Some(at),
-            at => told(view, policy, target, candidate).is_none().then_some(at),
-        });
+            at => told(view, policy, target, candidate)
+                .is_none()
+                .then_some(at),
+        },
+    );
     if let Next::Notification(notification) = &mut next {
-        let groups = notification.groups.iter().filter_map(|notified| state.groups.get(&notified.group));
+        let groups = notification
+            .groups
+            .iter()
+            .filter_map(|notified| state.groups.get(&notified.group));
         let is_shared = groups.clone().any(|group| !group.is_about_partner());
-        // A machine that returns brings alerts about its own absence, and echoes. Once these are over, they need no sound.
-        let is_old =
-            |group: &Group| is_about_a_router(group) || group.alerts.iter().all(|alert| may_be_echo(view, alert));
+        // A machine that returns brings alerts about its own absence, and echoes. Once these are
+        // over, they need no sound.
+        let is_old = |group: &Group| {
+            is_about_a_router(group) || group.alerts.iter().all(|alert| may_be_echo(view, alert))
+        };
         notification.quiet |= notification.kind == Kind::ResolvedLate && groups.clone().all(is_old);
-        notification.possibly_repeated |= notification.edits.is_none() && is_shared && turn.is_in_doubt();
+        notification.possibly_repeated |=
+            notification.edits.is_none() && is_shared && turn.is_in_doubt();
     }
     next
 }
 
-/// Since when the oldest notification for `target` is due. The time for which a pair holds it back on purpose does not count.
+/// Since when the oldest notification for `target` is due. The time for which a pair holds it back
+/// on purpose does not count.
 pub(crate) fn oldest_due(
     state: &State,
     policy: &Policy,
@@ -87,14 +106,25 @@ pub(crate) fn oldest_due(
         _ => candidate.pending.since,
     };
     let all = plan::candidates(state, policy, target, Timestamp(i64::MAX));
-    all.iter().map(due_since).filter(|since| *since <= now).min()
+    all.iter()
+        .map(due_since)
+        .filter(|since| *since <= now)
+        .min()
 }
 
-/// How long an end without evidence waits. The Prometheus of either machine may have been cut off from an exporter.
+/// How long an end without evidence waits. The Prometheus of either machine may have been cut off
+/// from an exporter.
 fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_>) -> Timestamp {
     let can_be_disputed = !group.open && !group.is_own() && view.targets.is_some();
-    let Some(closed_at) = group.closed_at.filter(|_| can_be_disputed) else { return Timestamp::default() };
-    let without_evidence = || group.alerts.iter().filter(|alert| alert.evidence_id().is_none());
+    let Some(closed_at) = group.closed_at.filter(|_| can_be_disputed) else {
+        return Timestamp::default();
+    };
+    let without_evidence = || {
+        group
+            .alerts
+            .iter()
+            .filter(|alert| alert.evidence_id().is_none())
+    };
     let partner_sees_fault = |alert: &TrackedAlert| {
         let mut seen = view.groups(id, group).filter(|known| known.sees_fault);
         seen.any(|known| known.firing_of(alert).is_some_and(|(_, lasts)| lasts))
@@ -102,22 +132,28 @@ fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_
     if without_evidence().any(partner_sees_fault) {
         closed_at.max(view.answers_since).after(BACK_WAIT)
     } else if without_evidence().any(TrackedAlert::was_dropped) {
-        // A machine that returns sends its wrong ends to the other one too, so at first the agreement of both proves nothing.
+        // A machine that returns sends its wrong ends to the other one too, so at first the
+        // agreement of both proves nothing.
         view.answers_since.after(SHARED_END_WAIT)
     } else {
         Timestamp::default()
     }
 }
 
-/// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while it was away. Returns until when an
-/// alert waits that may be such an echo.
+/// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while
+/// it was away. Returns until when an alert waits that may be such an echo.
 fn echo_wait(view: &PartnerView, alert: &TrackedAlert) -> Option<Timestamp> {
-    let certainty = alert.certainty.as_ref().filter(|certainty| certainty.follows_end)?;
-    // Alertmanager may drop an echo and not report its end. If the fault is real, either Prometheus sends it again.
+    let certainty = alert
+        .certainty
+        .as_ref()
+        .filter(|certainty| certainty.follows_end)?;
+    // Alertmanager may drop an echo and not report its end. If the fault is real, either Prometheus
+    // sends it again.
     if let Some(doubt) = certainty.doubt.filter(|doubt| doubt.reason == Reason::Lost) {
         return Some(doubt.noticed_at.after(LOST_ECHO_WAIT));
     }
-    let came_with_return = (view.answers_since..view.answers_since.after(ECHO_WAIT)).contains(&alert.received_at);
+    let came_with_return =
+        (view.answers_since..view.answers_since.after(ECHO_WAIT)).contains(&alert.received_at);
     came_with_return.then(|| alert.received_at.after(ECHO_WAIT))
 }
 
@@ -130,13 +166,20 @@ fn echo_until(view: &PartnerView, Candidate { group, pending, .. }: &Candidate<'
     if !pending.kind.is_new_alert() {
         return Timestamp::default();
     }
-    let new = group.firing().filter(|alert| alert.fired_revision > pending.announced);
-    new.map(|alert| echo_wait(view, alert).unwrap_or_default()).min().unwrap_or_default()
+    let new = group
+        .firing()
+        .filter(|alert| alert.fired_revision > pending.announced);
+    new.map(|alert| echo_wait(view, alert).unwrap_or_default())
+        .min()
+        .unwrap_or_default()
 }
 
 /// Whether Prometheus says with this group that one of the routers is down.
 fn is_about_a_router(group: &Group) -> bool {
-    let mut names = group.alerts.iter().map(|alert| alert.labels.get("alertname").unwrap_or_default());
+    let mut names = group
+        .alerts
+        .iter()
+        .map(|alert| alert.labels.get("alertname").unwrap_or_default());
     !group.alerts.is_empty() && names.all(|name| ABOUT_PARTNER.contains(&name))
 }
 
@@ -157,12 +200,17 @@ impl Turn {
             Some(targets) => Some(*targets.get(target)?),
             None => None,
         };
-        Some(Turn { is_standby: policy.is_standby(), theirs, is_down: view.is_away || state.is_partner_down() })
+        Some(Turn {
+            is_standby: policy.is_standby(),
+            theirs,
+            is_down: view.is_away || state.is_partner_down(),
+        })
     }
 
     /// From when on this router may send a notification.
     fn begins_at(&self, view: &PartnerView, candidate: &Candidate<'_>) -> Timestamp {
-        self.due_at(candidate, echo_until(view, candidate)).max(disputed_until(view, candidate))
+        self.due_at(candidate, echo_until(view, candidate))
+            .max(disputed_until(view, candidate))
     }
 
     /// The standby's wait begins when the primary's ends, at `held_until`.
@@ -173,7 +221,12 @@ impl Turn {
             _ if !self.is_standby => Duration::ZERO,
             None if self.is_down => Duration::ZERO,
             None => LONG_WAIT,
-            Some(PartnerTarget { waiting: true, delivered: true, failing: false, .. }) => {
+            Some(PartnerTarget {
+                waiting: true,
+                delivered: true,
+                failing: false,
+                ..
+            }) => {
                 if is_urgent {
                     URGENT_STORM_WAIT
                 } else {
@@ -182,7 +235,9 @@ impl Turn {
             }
             Some(_) => WAIT,
         };
-        let is_refuted = self.theirs.is_some() && pending.kind.is_new_alert() && is_about_a_router(candidate.group);
+        let is_refuted = self.theirs.is_some()
+            && pending.kind.is_new_alert()
+            && is_about_a_router(candidate.group);
         match if is_refuted { wait + BACK_WAIT } else { wait } {
             Duration::ZERO => held_until,
             wait => pending.since.max(held_until).after(wait),
@@ -191,8 +246,9 @@ impl Turn {
 
     /// Whether the partner may send the same.
     fn is_in_doubt(&self) -> bool {
-        let is_sending =
-            |theirs: PartnerTarget| theirs.in_flight || theirs.delivered || (theirs.failing && theirs.waiting);
+        let is_sending = |theirs: PartnerTarget| {
+            theirs.in_flight || theirs.delivered || (theirs.failing && theirs.waiting)
+        };
         self.is_standby || self.theirs.is_none_or(is_sending)
     }
 }

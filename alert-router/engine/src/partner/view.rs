@@ -1,4 +1,5 @@
-//! The last answer of the partner, by this router's clock. It is not stored: after a restart the partner is asked again.
+//! The last answer of the partner, by this router's clock. It is not stored: after a restart the
+//! partner is asked again.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +35,8 @@ impl PartnerView {
             (self.knowledge, self.shifted_ms) = (knowledge, 0);
         }
         if difference.abs_diff(self.shifted_ms) > CLOCK_NOISE_MS {
-            self.knowledge.shift(difference.saturating_sub(self.shifted_ms));
+            self.knowledge
+                .shift(difference.saturating_sub(self.shifted_ms));
             self.shifted_ms = difference;
         }
         if self.targets.replace(report.targets).is_none() || self.answers_since > now {
@@ -54,16 +56,26 @@ impl PartnerView {
 
     /// Whether it answers, and its last attempt at this target has not failed.
     pub fn reaches(&self, target: &TargetName) -> bool {
-        self.targets.as_ref().and_then(|targets| targets.get(target)).is_some_and(|theirs| !theirs.failing)
+        self.targets
+            .as_ref()
+            .and_then(|targets| targets.get(target))
+            .is_some_and(|theirs| !theirs.failing)
     }
 
     /// The day for which it has last sent the weekly report to a target.
     pub fn last_weekly_report(&self, target: &TargetName) -> Option<&str> {
-        self.knowledge.weekly_reports.get(target).map(String::as_str)
+        self.knowledge
+            .weekly_reports
+            .get(target)
+            .map(String::as_str)
     }
 
     /// Its groups that may be the same as this one.
     pub(super) fn groups(&self, id: &GroupId, group: &Group) -> impl Iterator<Item = &KnownGroup> {
-        self.knowledge.groups.get(&group_key(id, group)).into_iter().flatten()
+        self.knowledge
+            .groups
+            .get(&group_key(id, group))
+            .into_iter()
+            .flatten()
     }
 }

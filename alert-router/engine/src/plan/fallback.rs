@@ -8,8 +8,8 @@ use crate::notification::{Digest, Kind};
 use crate::policy::Policy;
 use crate::state::{Group, TargetState};
 
-/// The notification about `group` that `target` must still be sent. If it is a fallback, new messages wait for the other targets. Once
-/// it was sent one, it also gets the end.
+/// The notification about `group` that `target` must still be sent. If it is a fallback, new
+/// messages wait for the other targets. Once it was sent one, it also gets the end.
 pub(crate) fn pending_or_fallback(
     group: &Group,
     target: &TargetName,
@@ -17,7 +17,9 @@ pub(crate) fn pending_or_fallback(
     target_states: &BTreeMap<TargetName, TargetState>,
 ) -> Option<Pending> {
     let mut own = pending(group, target, policy, target_states.get(target)?)?;
-    let Some(after) = group.fallbacks.get(target) else { return Some(own) };
+    let Some(after) = group.fallbacks.get(target) else {
+        return Some(own);
+    };
     match own.kind {
         Kind::ResolvedLate if !group.may_have_reached(target) => return None,
         Kind::Digest(Digest::Infos) => return None,
@@ -25,7 +27,8 @@ pub(crate) fn pending_or_fallback(
         _ => {}
     }
     let is_regular = |other: &&TargetName| {
-        !group.fallbacks.contains_key(other) && policy.targets.get(other).is_some_and(|other| !other.silent)
+        !group.fallbacks.contains_key(other)
+            && policy.targets.get(other).is_some_and(|other| !other.silent)
     };
     let mut unaccepted: Option<Unaccepted> = None;
     for other in group.delivery_states.keys().filter(is_regular) {
@@ -36,19 +39,46 @@ pub(crate) fn pending_or_fallback(
             own.announced = own.announced.max(waiting.announced);
             own.severity = own.severity.min(waiting.severity);
         }
-        if unaccepted.as_ref().is_none_or(|unaccepted| unaccepted.since < waiting.since) {
-            let reason = other_state.stop_reason.as_ref().or(other_state.failure_reason.as_ref());
+        if unaccepted
+            .as_ref()
+            .is_none_or(|unaccepted| unaccepted.since < waiting.since)
+        {
+            let reason = other_state
+                .stop_reason
+                .as_ref()
+                .or(other_state.failure_reason.as_ref());
             let reason = reason.map_or("not delivered", String::as_str);
-            unaccepted = Some(Unaccepted { since: waiting.since, reason: format!("{other}: {reason}") });
+            unaccepted = Some(Unaccepted {
+                since: waiting.since,
+                reason: format!("{other}: {reason}"),
+            });
         }
     }
-    let due_at = unaccepted.as_ref().map_or(own.since, |unaccepted| unaccepted.since.after(*after));
-    Some(Pending { since: due_at, ready_at: own.ready_at.max(due_at), unaccepted, ..own })
+    let due_at = unaccepted
+        .as_ref()
+        .map_or(own.since, |unaccepted| unaccepted.since.after(*after));
+    Some(Pending {
+        since: due_at,
+        ready_at: own.ready_at.max(due_at),
+        unaccepted,
+        ..own
+    })
 }
 
-/// Whether a fallback was sent the alerts and the reminder that `target` has not accepted, so that its own message makes no sound.
+/// Whether a fallback was sent the alerts and the reminder that `target` has not accepted, so that
+/// its own message makes no sound.
 pub(super) fn has_announced(group: &Group, target: &TargetName) -> bool {
-    let newest = group.uninhibited().map(|alert| alert.fired_revision).max().unwrap_or(1).max(group.reminder_revision);
-    let others = group.fallbacks.keys().filter(|fallback| *fallback != target);
-    others.filter_map(|fallback| group.delivery_state(fallback)).any(|sent| sent.announced_revision >= newest)
+    let newest = group
+        .uninhibited()
+        .map(|alert| alert.fired_revision)
+        .max()
+        .unwrap_or(1)
+        .max(group.reminder_revision);
+    let others = group
+        .fallbacks
+        .keys()
+        .filter(|fallback| *fallback != target);
+    others
+        .filter_map(|fallback| group.delivery_state(fallback))
+        .any(|sent| sent.announced_revision >= newest)
 }

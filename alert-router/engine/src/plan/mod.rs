@@ -1,7 +1,8 @@
 //! Decides what a target is sent next: selects the most important notification, and makes it.
 //!
-//! `pending` finds what a target must still be sent about one group, `news` which of its alerts are new, `fallback` lets some targets wait for others, and `retry` says when a
-//! failed notification is sent again.
+//! `pending` finds what a target must still be sent about one group, `news` which of its alerts are
+//! new, `fallback` lets some targets wait for others, and `retry` says when a failed notification
+//! is sent again.
 
 mod fallback;
 mod news;
@@ -21,23 +22,39 @@ pub(crate) use fallback::pending_or_fallback;
 /// What the worker of a target should do.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
-    /// Send this: write and apply [`crate::Event::Started`], send, then write and apply the outcome.
+    /// Send this: write and apply [`crate::Event::Started`], send, then write and apply the
+    /// outcome.
     Notification(Box<Notification>),
     /// Nothing before this time. Ask again then, or after any event.
     WaitUntil(Timestamp),
-    /// Nothing until the next event. This is also the answer while a notification is in flight, and for an unknown target.
+    /// Nothing until the next event. This is also the answer while a notification is in flight, and
+    /// for an unknown target.
     Idle,
 }
 
 /// For each notification that is due at `now`: since when.
-pub(crate) fn due_since(state: &State, policy: &Policy, target: &TargetName, now: Timestamp) -> Vec<Timestamp> {
+pub(crate) fn due_since(
+    state: &State,
+    policy: &Policy,
+    target: &TargetName,
+    now: Timestamp,
+) -> Vec<Timestamp> {
     let all = candidates(state, policy, target, Timestamp(i64::MAX));
-    all.into_iter().map(|candidate| candidate.pending.since).filter(|since| *since <= now).collect()
+    all.into_iter()
+        .map(|candidate| candidate.pending.since)
+        .filter(|since| *since <= now)
+        .collect()
 }
 
-/// The notification for `target` at `now`: critical alerts first, then warnings, resolved alerts, infos and edits. More than
-/// `max_single` of a kind are combined into one message.
-pub(crate) fn next(state: &State, policy: &Policy, target: &TargetName, now: Timestamp, max_single: usize) -> Next {
+/// The notification for `target` at `now`: critical alerts first, then warnings, resolved alerts,
+/// infos and edits. More than `max_single` of a kind are combined into one message.
+pub(crate) fn next(
+    state: &State,
+    policy: &Policy,
+    target: &TargetName,
+    now: Timestamp,
+    max_single: usize,
+) -> Next {
     next_of(state, policy, (target, now, max_single), &|_| Some(now))
 }
 
@@ -48,11 +65,16 @@ pub(crate) fn next_of(
     (target, now, max_single): (&TargetName, Timestamp, usize),
     turn: &dyn Fn(&Candidate<'_>) -> Option<Timestamp>,
 ) -> Next {
-    let Some(target_state) = state.target_states.get(target).filter(|target_state| target_state.in_flight.is_none())
+    let Some(target_state) = state
+        .target_states
+        .get(target)
+        .filter(|target_state| target_state.in_flight.is_none())
     else {
         return Next::Idle;
     };
-    let Some((first_ready_at, ..)) = state.unsent(target).next() else { return Next::Idle };
+    let Some((first_ready_at, ..)) = state.unsent(target).next() else {
+        return Next::Idle;
+    };
     let wait_until = target_state.not_before.max(first_ready_at);
     if wait_until > now {
         return Next::WaitUntil(wait_until);
@@ -63,17 +85,26 @@ pub(crate) fn next_of(
         pending = candidates(state, policy, target, Timestamp(i64::MAX));
     }
     // What is left out may be followed by something that is not ready yet.
-    let mut later = state.unsent(target).map(|(ready_at, ..)| ready_at).find(|ready_at| *ready_at > now);
+    let mut later = state
+        .unsent(target)
+        .map(|(ready_at, ..)| ready_at)
+        .find(|ready_at| *ready_at > now);
     let all = pending.len();
     pending.retain(|candidate| {
         let from = turn(candidate);
-        later = later.into_iter().chain(from.filter(|from| *from > now)).min();
+        later = later
+            .into_iter()
+            .chain(from.filter(|from| *from > now))
+            .min();
         from.is_some_and(|from| from <= now)
     });
-    let otherwise = later.filter(|_| pending.len() < all).map_or(Next::Idle, Next::WaitUntil);
+    let otherwise = later
+        .filter(|_| pending.len() < all)
+        .map_or(Next::Idle, Next::WaitUntil);
     let selection = select(pending, target_state, now, max_single);
-    compose(selection, policy, target, target_state, now)
-        .map_or(otherwise, |notification| Next::Notification(Box::new(notification)))
+    compose(selection, policy, target, target_state, now).map_or(otherwise, |notification| {
+        Next::Notification(Box::new(notification))
+    })
 }
 
 /// The notifications for a target that may be sent by `until`.
@@ -83,7 +114,9 @@ pub(crate) fn candidates<'a>(
     target: &TargetName,
     until: Timestamp,
 ) -> Vec<Candidate<'a>> {
-    let ready = state.unsent(target).take_while(|(ready_at, ..)| *ready_at <= until);
+    let ready = state
+        .unsent(target)
+        .take_while(|(ready_at, ..)| *ready_at <= until);
     ready
         .filter_map(|(_, id, group)| {
             let pending = pending_or_fallback(group, target, policy, &state.target_states)?;
@@ -102,27 +135,42 @@ fn select<'a>(
     let is_ready = |candidate: &Candidate<'_>| candidate.pending.ready_at <= now;
     let ready = candidates.iter().filter(|candidate| is_ready(candidate));
     let Some(priority) = ready.map(|candidate| candidate.priority(now)).min() else {
-        return Selection { kind: Kind::Edit, candidates: Vec::new() };
+        return Selection {
+            kind: Kind::Edit,
+            candidates: Vec::new(),
+        };
     };
     let (infos, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(Candidate::is_info);
     if priority == Priority::Low && infos.iter().any(is_ready) {
-        return Selection { kind: Kind::Digest(Digest::Infos), candidates: infos };
+        return Selection {
+            kind: Kind::Digest(Digest::Infos),
+            candidates: infos,
+        };
     }
     let mut ready: Vec<_> = others.into_iter().filter(is_ready).collect();
     ready.sort_by_key(|candidate| (candidate.pending.since, candidate.id));
     if let Some(digest) = digest_for(&ready, priority, target_state, now, max_single) {
         ready.retain(|candidate| fits(candidate, digest));
-        return Selection { kind: Kind::Digest(digest), candidates: ready };
+        return Selection {
+            kind: Kind::Digest(digest),
+            candidates: ready,
+        };
     }
     ready.retain(|candidate| candidate.priority(now) == priority);
     // New notifications and retries alternate, so that neither has to wait for all of the other.
     let is_next = |candidate: &Candidate<'_>| candidate.is_retry() != target_state.last_was_retry;
     let index = ready.iter().position(is_next).unwrap_or(0);
     let next: Vec<_> = ready.into_iter().skip(index).take(1).collect();
-    Selection { kind: next.first().map_or(Kind::Edit, |candidate| candidate.pending.kind), candidates: next }
+    Selection {
+        kind: next
+            .first()
+            .map_or(Kind::Edit, |candidate| candidate.pending.kind),
+        candidates: next,
+    }
 }
 
-/// The digest into which the notifications of this priority should be combined, if they are too many.
+/// The digest into which the notifications of this priority should be combined, if they are too
+/// many.
 fn digest_for(
     ready: &[Candidate<'_>],
     priority: Priority,
@@ -136,17 +184,32 @@ fn digest_for(
         Priority::Low => Digest::Changes,
     };
     let has_priority = |candidate: &&Candidate<'_>| candidate.priority(now) == priority;
-    let count = |digest| ready.iter().filter(has_priority).filter(|candidate| fits(candidate, digest)).count();
-    // Silent messages about changes are combined at every priority, because each takes that of the message that waits behind it.
-    if let Some(digest) = [digest, Digest::Changes].into_iter().find(|digest| count(*digest) > max_single) {
+    let count = |digest| {
+        ready
+            .iter()
+            .filter(has_priority)
+            .filter(|candidate| fits(candidate, digest))
+            .count()
+    };
+    // Silent messages about changes are combined at every priority, because each takes that of the
+    // message that waits behind it.
+    if let Some(digest) = [digest, Digest::Changes]
+        .into_iter()
+        .find(|digest| count(*digest) > max_single)
+    {
         return Some(digest);
     }
-    let held = || ready.iter().filter(|candidate| fits(candidate, Digest::Held));
+    let held = || {
+        ready
+            .iter()
+            .filter(|candidate| fits(candidate, Digest::Held))
+    };
     if held().count() > 1 && held().any(|candidate| has_priority(&candidate)) {
         return Some(Digest::Held);
     }
     let fired_before_target = |candidate: &&Candidate<'_>| {
-        fits(candidate, Digest::AlreadyFiring) && candidate.group.started_at() < target_state.added_at
+        fits(candidate, Digest::AlreadyFiring)
+            && candidate.group.started_at() < target_state.added_at
     };
     let several = ready.iter().filter(fired_before_target).count() > 1;
     (priority == Priority::Warning && several).then_some(Digest::AlreadyFiring)
@@ -158,7 +221,9 @@ fn fits(candidate: &Candidate<'_>, digest: Digest) -> bool {
     let is_news = matches!(kind, Kind::Firing | Kind::Escalated | Kind::Joined);
     let same_kind = match digest {
         Digest::Storm => is_news,
-        Digest::AlreadyFiring => kind == Kind::Firing && candidate.pending.severity < Severity::Critical,
+        Digest::AlreadyFiring => {
+            kind == Kind::Firing && candidate.pending.severity < Severity::Critical
+        }
         Digest::Resolved => matches!(kind, Kind::Resolved | Kind::ResolvedLate),
         Digest::Changes => matches!(kind, Kind::Repost | Kind::Data),
         Digest::Infos => candidate.is_info(),
@@ -196,7 +261,10 @@ impl Candidate<'_> {
 
     /// Since when a person waits for it.
     fn since(&self) -> Timestamp {
-        self.pending.unaccepted.as_ref().map_or(self.pending.since, |unaccepted| unaccepted.since)
+        self.pending
+            .unaccepted
+            .as_ref()
+            .map_or(self.pending.since, |unaccepted| unaccepted.since)
     }
 
     fn is_retry(&self) -> bool {
@@ -217,22 +285,35 @@ fn compose(
     now: Timestamp,
 ) -> Option<Notification> {
     let can = policy.targets.get(target)?.can;
-    let Selection { kind, mut candidates } = selection;
+    let Selection {
+        kind,
+        mut candidates,
+    } = selection;
     limit(&mut candidates);
     let nothing_sent = DeliveryState::default();
     let first = candidates.first()?;
     let first_delivery = first.group.delivery_state(target).unwrap_or(&nothing_sent);
     let seed = seed(kind, first, first_delivery, target);
-    // Two routers count episodes and revisions by themselves, so the same numbers may mean another notification.
-    let seed = if policy.is_standby() { hash(["standby", &seed]) } else { seed };
+    // Two routers count episodes and revisions by themselves, so the same numbers may mean another
+    // notification.
+    let seed = if policy.is_standby() {
+        hash(["standby", &seed])
+    } else {
+        seed
+    };
     let may_have_arrived = first_delivery.unknown_seed.as_ref() == Some(&seed);
     let edits = match &first_delivery.main_message {
         Some(message) if kind == Kind::Edit => Some(message.id.clone()),
         _ => None,
     };
-    let was_announced = candidates.iter().all(|candidate| fallback::has_announced(candidate.group, target));
+    let was_announced = candidates
+        .iter()
+        .all(|candidate| fallback::has_announced(candidate.group, target));
     let mut notification = Notification {
-        attempt: AttemptId { target: target.clone(), number: target_state.last_attempt + 1 },
+        attempt: AttemptId {
+            target: target.clone(),
+            number: target_state.last_attempt + 1,
+        },
         can,
         kind,
         groups: Vec::with_capacity(candidates.len()),
@@ -243,27 +324,49 @@ fn compose(
         severity: first.pending.severity,
         at: now,
         since: first.since(),
-        held_up: first.pending.unaccepted.as_ref().map(|unaccepted| unaccepted.reason.clone()),
+        held_up: first
+            .pending
+            .unaccepted
+            .as_ref()
+            .map(|unaccepted| unaccepted.reason.clone()),
         quiet: first.group.is_notice() || was_announced,
         possibly_repeated: may_have_arrived,
         seed,
     };
     for candidate in &candidates {
-        add_group(&mut notification, candidate, candidate.group.delivery_state(target).unwrap_or(&nothing_sent));
+        add_group(
+            &mut notification,
+            candidate,
+            candidate
+                .group
+                .delivery_state(target)
+                .unwrap_or(&nothing_sent),
+        );
     }
     // Without a failure of its own, it may have waited behind another notification.
     if notification.held_up.is_none() {
-        notification.held_up.clone_from(&target_state.failure_reason);
+        notification
+            .held_up
+            .clone_from(&target_state.failure_reason);
     }
     Some(notification)
 }
 
-/// A notification is as severe as its worst group and as old as its oldest. It inherits the failed attempts of each.
+/// A notification is as severe as its worst group and as old as its oldest. It inherits the failed
+/// attempts of each.
 fn add_group(notification: &mut Notification, candidate: &Candidate<'_>, delivery: &DeliveryState) {
-    notification.groups.push(notified_group(candidate, notification.kind, delivery));
+    notification
+        .groups
+        .push(notified_group(candidate, notification.kind, delivery));
     notification.severity = notification.severity.max(candidate.pending.severity);
     notification.since = notification.since.min(candidate.since());
-    let Failures { plain, count, possibly_repeated, reason, .. } = &delivery.failures;
+    let Failures {
+        plain,
+        count,
+        possibly_repeated,
+        reason,
+        ..
+    } = &delivery.failures;
     notification.plain |= plain;
     notification.retried |= *count > 0;
     notification.possibly_repeated |= possibly_repeated;
@@ -284,13 +387,27 @@ fn limit(candidates: &mut Vec<Candidate<'_>>) {
     candidates.truncate(fits);
 }
 
-fn notified_group(candidate: &Candidate<'_>, kind: Kind, delivery: &DeliveryState) -> NotifiedGroup {
+fn notified_group(
+    candidate: &Candidate<'_>,
+    kind: Kind,
+    delivery: &DeliveryState,
+) -> NotifiedGroup {
     let group = candidate.group;
-    // Besides the main message a chat gets short messages, which name only new alerts. Mails are always complete.
-    let is_short = matches!(kind, Kind::Escalated | Kind::Joined | Kind::Reminder) && !candidate.pending.main_message;
+    // Besides the main message a chat gets short messages, which name only new alerts. Mails are
+    // always complete.
+    let is_short = matches!(kind, Kind::Escalated | Kind::Joined | Kind::Reminder)
+        && !candidate.pending.main_message;
     let has_main_message = candidate.pending.main_message || delivery.main_message.is_some();
-    let Pending { kind: own_kind, announced, .. } = candidate.pending;
-    let news = if own_kind.is_new_alert() && announced > 0 { news::news(group, announced) } else { Vec::new() };
+    let Pending {
+        kind: own_kind,
+        announced,
+        ..
+    } = candidate.pending;
+    let news = if own_kind.is_new_alert() && announced > 0 {
+        news::news(group, announced)
+    } else {
+        Vec::new()
+    };
     let news: Vec<_> = news.into_iter().map(|alert| alert.key.clone()).collect();
     let alerts = match (is_short && has_main_message, news.as_slice()) {
         (true, [one]) => vec![one.clone()],
@@ -299,28 +416,51 @@ fn notified_group(candidate: &Candidate<'_>, kind: Kind, delivery: &DeliveryStat
     };
     let (id, severity) = (candidate.id.clone(), group.severity());
     let unknown = group.unknown_since().is_some();
-    NotifiedGroup { group: id, episode: group.episode, revision: group.revision, severity, alerts, news, unknown }
+    NotifiedGroup {
+        group: id,
+        episode: group.episode,
+        revision: group.revision,
+        severity,
+        alerts,
+        news,
+        unknown,
+    }
 }
 
-/// An id that all retries of a notification share and no other notification has. Mail readers show two mails with the same
-/// Message-ID only once.
-fn seed(kind: Kind, first: &Candidate<'_>, delivery: &DeliveryState, target: &TargetName) -> String {
+/// An id that all retries of a notification share and no other notification has. Mail readers show
+/// two mails with the same Message-ID only once.
+fn seed(
+    kind: Kind,
+    first: &Candidate<'_>,
+    delivery: &DeliveryState,
+    target: &TargetName,
+) -> String {
     let group = first.group;
     let announced = delivery.announced_revision;
     let revision = match kind {
         Kind::Escalated | Kind::Joined => {
-            let new = group.uninhibited().map(|alert| alert.fired_revision).filter(|fired| *fired > announced);
+            let new = group
+                .uninhibited()
+                .map(|alert| alert.fired_revision)
+                .filter(|fired| *fired > announced);
             new.max().unwrap_or(group.state_revision)
         }
         Kind::Reminder => group.reminder_revision,
         Kind::Resolved | Kind::Digest(Digest::Resolved) => group.state_revision,
-        Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes) => {
-            delivery.data_sent_at.map_or(delivery.sent_revision, |at| at.0.unsigned_abs())
-        }
+        Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes) => delivery
+            .data_sent_at
+            .map_or(delivery.sent_revision, |at| at.0.unsigned_abs()),
         _ => announced,
     };
     let [episode, revision] = [group.episode, revision].map(|number| number.to_string());
     // A group that was forgotten counts its episodes and revisions from the start again.
     let opened_at = group.opened_at.0.to_string();
-    hash([target.0.as_str(), &first.id.0, &episode, &opened_at, &format!("{kind:?}"), &revision])
+    hash([
+        target.0.as_str(),
+        &first.id.0,
+        &episode,
+        &opened_at,
+        &format!("{kind:?}"),
+        &revision,
+    ])
 }

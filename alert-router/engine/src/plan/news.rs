@@ -1,4 +1,5 @@
-//! Which alerts of a group are new to a target, so that the first line of a new message must name them.
+//! Which alerts of a group are new to a target, so that the first line of a new message must name
+//! them.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -8,14 +9,16 @@ use crate::policy::Severity;
 use crate::state::{DeliveryState, Group, TrackedAlert};
 use crate::time::Timestamp;
 
-/// A warning that joins waits this long after the last message about its group, so that those that follow share its message.
+/// A warning that joins waits this long after the last message about its group, so that those that
+/// follow share its message.
 const JOIN_INTERVAL: Duration = Duration::from_secs(120);
 /// A warning that joins is named at once so many times within a day.
 const DAILY_JOINS: usize = 4;
 /// After that it must fire for this long.
 const REPEATED_WAIT: Duration = Duration::from_secs(4 * 3600);
 
-/// The firing alerts that no message up to the revision `announced` has named. An info alert counts only if it opens the group again.
+/// The firing alerts that no message up to the revision `announced` has named. An info alert counts
+/// only if it opens the group again.
 pub(super) fn news(group: &Group, announced: u64) -> Vec<&TrackedAlert> {
     let is_reopened = group.reopened_revision > announced;
     let is_new = |alert: &&TrackedAlert| match is_reopened {
@@ -24,7 +27,9 @@ pub(super) fn news(group: &Group, announced: u64) -> Vec<&TrackedAlert> {
     };
     let mut new: Vec<&TrackedAlert> = group.uninhibited().filter(is_new).collect();
     if !new.is_empty() {
-        let known = group.firing().filter(|alert| alert.fired_revision <= announced);
+        let known = group
+            .firing()
+            .filter(|alert| alert.fired_revision <= announced);
         let known: BTreeSet<u64> = known.filter_map(describe::replica_id).collect();
         new.retain(|alert| describe::replica_id(alert).is_none_or(|id| !known.contains(&id)));
     }
@@ -32,17 +37,31 @@ pub(super) fn news(group: &Group, announced: u64) -> Vec<&TrackedAlert> {
 }
 
 /// From when on warnings that have joined an open group may cause a message.
-pub(super) fn warnings_ready_at(group: &Group, delivery: &DeliveryState, warnings: &[&TrackedAlert]) -> Timestamp {
+pub(super) fn warnings_ready_at(
+    group: &Group,
+    delivery: &DeliveryState,
+    warnings: &[&TrackedAlert],
+) -> Timestamp {
     let history = group.history_by_alert();
-    let ready_at = |alert: &&TrackedAlert| match history.repeats(&alert.key.fingerprint).count > DAILY_JOINS {
-        true => alert.changed_at.after(REPEATED_WAIT),
-        false => held_until(alert),
-    };
+    let ready_at =
+        |alert: &&TrackedAlert| match history.repeats(&alert.key.fingerprint).count > DAILY_JOINS {
+            true => alert.changed_at.after(REPEATED_WAIT),
+            false => held_until(alert),
+        };
     let after_last_message = delivery.last_message_at().map(|at| at.after(JOIN_INTERVAL));
-    warnings.iter().map(ready_at).min().max(after_last_message).unwrap_or_default()
+    warnings
+        .iter()
+        .map(ready_at)
+        .min()
+        .max(after_last_message)
+        .unwrap_or_default()
 }
 
-/// Until when an alert causes no message: it flaps, may be a late copy, or waits for one that explains it.
+/// Until when an alert causes no message: it flaps, may be a late copy, or waits for one that
+/// explains it.
 pub(super) fn held_until(alert: &TrackedAlert) -> Timestamp {
-    alert.held_until.unwrap_or_default().max(alert.announced_from())
+    alert
+        .held_until
+        .unwrap_or_default()
+        .max(alert.announced_from())
 }

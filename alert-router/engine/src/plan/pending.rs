@@ -1,4 +1,5 @@
-//! What a target must still be sent about a group: the difference between the group and the target's delivery state.
+//! What a target must still be sent about a group: the difference between the group and the
+//! target's delivery state.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,7 +16,8 @@ use crate::time::Timestamp;
 const EDIT_INTERVAL: Duration = Duration::from_secs(5);
 /// If a new message waits no longer than this, the main message is not edited before it.
 const SHORT_WAIT: Duration = Duration::from_secs(10);
-/// A message of this age is edited only if an alert began to fire or ended, because Discord limits such edits (error 30046).
+/// A message of this age is edited only if an alert began to fire or ended, because Discord limits
+/// such edits (error 30046).
 const OLD_MESSAGE: Duration = Duration::from_secs(3600);
 
 /// The shortest time between two messages that only say whether there is data.
@@ -32,7 +34,8 @@ pub(crate) struct Pending {
     pub(crate) since: Timestamp,
     /// It is not sent before this time.
     pub(crate) ready_at: Timestamp,
-    /// The revision up to which a person has heard of the alerts; 0 if of none. The message names the later ones.
+    /// The revision up to which a person has heard of the alerts; 0 if of none. The message names
+    /// the later ones.
     pub(crate) announced: u64,
     /// Failed attempts.
     pub(crate) failures: u32,
@@ -85,7 +88,9 @@ impl Pending {
     pub(crate) fn priority(&self, open: bool) -> Priority {
         match (self.kind, self.severity) {
             (Kind::Firing | Kind::Joined, Severity::Info) => Priority::Low,
-            (Kind::Firing | Kind::Escalated | Kind::Joined, Severity::Critical) => Priority::Critical,
+            (Kind::Firing | Kind::Escalated | Kind::Joined, Severity::Critical) => {
+                Priority::Critical
+            }
             (Kind::Firing | Kind::Escalated | Kind::Joined, _) => Priority::Warning,
             (Kind::Resolved | Kind::ResolvedLate | Kind::Reminder, _) => Priority::Resolved,
             (Kind::Edit, _) if !open => Priority::Resolved,
@@ -125,9 +130,16 @@ fn find(
     group.delivery_states.contains_key(target).then_some(())?;
     let nothing_sent = DeliveryState::default();
     let delivery = group.delivery_state(target).unwrap_or(&nothing_sent);
-    let hold = |pending| if silent || group.is_notice() { pending } else { hold(pending, group, policy) };
+    let hold = |pending| {
+        if silent || group.is_notice() {
+            pending
+        } else {
+            hold(pending, group, policy)
+        }
+    };
     let mut pending = match (delivery.sent_revision > 0, group.open) {
-        // The message about the alert that explains it is enough, unless an earlier one may have arrived and needs an end.
+        // The message about the alert that explains it is enough, unless an earlier one may have
+        // arrived and needs an end.
         (false, open) if group.is_inhibited() && (open || !group.may_have_reached(target)) => None,
         (false, true) => first_message(group, policy, target_state).map(hold),
         (false, false) => resolved_before_sent(group, target, policy).map(hold),
@@ -144,15 +156,26 @@ fn find(
     Some(pending)
 }
 
-/// Lets a new message wait until the maintenance of its host has ended, and a message that is not critical until the quiet hours have.
+/// Lets a new message wait until the maintenance of its host has ended, and a message that is not
+/// critical until the quiet hours have.
 fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
-    let is_new =
-        matches!(pending.kind, Kind::Firing | Kind::Escalated | Kind::Joined | Kind::Reminder | Kind::ResolvedLate);
+    let is_new = matches!(
+        pending.kind,
+        Kind::Firing | Kind::Escalated | Kind::Joined | Kind::Reminder | Kind::ResolvedLate
+    );
     let ready_at = pending.since.max(pending.ready_at);
     let maintenance = group.maintenance_until.filter(|until| *until > ready_at);
     let quiet_hours = group.quiet_until(maintenance.unwrap_or(ready_at), policy);
-    match quiet_hours.filter(|_| pending.severity < Severity::Critical).or(maintenance).filter(|_| is_new) {
-        Some(ready_at) => Pending { ready_at, held: true, ..pending },
+    match quiet_hours
+        .filter(|_| pending.severity < Severity::Critical)
+        .or(maintenance)
+        .filter(|_| is_new)
+    {
+        Some(ready_at) => Pending {
+            ready_at,
+            held: true,
+            ..pending
+        },
         None => pending,
     }
 }
@@ -160,10 +183,16 @@ fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
 /// When a failed notification may be retried: at once if the target has recovered since.
 fn retry_at(delivery: &DeliveryState, target_state: &TargetState) -> Timestamp {
     let failures = &delivery.failures;
-    let outage_over =
-        failures.last_failed_at.zip(target_state.recovered_at).is_some_and(|(failed, recovered)| failed < recovered);
+    let outage_over = failures
+        .last_failed_at
+        .zip(target_state.recovered_at)
+        .is_some_and(|(failed, recovered)| failed < recovered);
     let message_is_suspect = failures.while_target_up >= super::retry::SUSPECT;
-    if outage_over && !message_is_suspect { Timestamp::default() } else { failures.not_before }
+    if outage_over && !message_is_suspect {
+        Timestamp::default()
+    } else {
+        failures.not_before
+    }
 }
 
 /// The group fires, and nothing was sent about it yet.
@@ -172,15 +201,30 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
     if severity == Severity::Info && !group.is_notice() {
         return Some(info_digest(group.opened_at, policy));
     }
-    let fired_before_target = severity == Severity::Warning && group.started_at() < target_state.added_at;
-    let settled_at =
-        if fired_before_target { target_state.added_at.after(policy.settle) } else { Timestamp::default() };
-    let most_severe = group.uninhibited().filter(|alert| alert.severity == severity);
-    let ready_at = most_severe.map(TrackedAlert::announced_from).min().unwrap_or_default().max(settled_at);
-    Some(Pending { main_message: true, ready_at, ..Pending::new(Kind::Firing, severity, group.opened_at) })
+    let fired_before_target =
+        severity == Severity::Warning && group.started_at() < target_state.added_at;
+    let settled_at = if fired_before_target {
+        target_state.added_at.after(policy.settle)
+    } else {
+        Timestamp::default()
+    };
+    let most_severe = group
+        .uninhibited()
+        .filter(|alert| alert.severity == severity);
+    let ready_at = most_severe
+        .map(TrackedAlert::announced_from)
+        .min()
+        .unwrap_or_default()
+        .max(settled_at);
+    Some(Pending {
+        main_message: true,
+        ready_at,
+        ..Pending::new(Kind::Firing, severity, group.opened_at)
+    })
 }
 
-/// The group was resolved before anything was sent about it. What ends during a maintenance is part of the work.
+/// The group was resolved before anything was sent about it. What ends during a maintenance is part
+/// of the work.
 fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
     if group.maintenance_until > group.closed_at && !group.may_have_reached(target) {
         return None;
@@ -189,24 +233,44 @@ fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> 
         return Some(info_digest(group.opened_at, policy));
     }
     let pending = Pending::new(Kind::ResolvedLate, group.peak_severity, group.opened_at);
-    Some(Pending { main_message: true, ..pending })
+    Some(Pending {
+        main_message: true,
+        ..pending
+    })
 }
 
 fn info_digest(since: Timestamp, policy: &Policy) -> Pending {
     let ready_at = since.after(policy.info_every);
-    Pending { ready_at, ..Pending::new(Kind::Digest(Digest::Infos), Severity::Info, since) }
+    Pending {
+        ready_at,
+        ..Pending::new(Kind::Digest(Digest::Infos), Severity::Info, since)
+    }
 }
 
-/// Info alerts that the target was not sent yet. They are collected from the first of them on, however old their group is.
+/// Info alerts that the target was not sent yet. They are collected from the first of them on,
+/// however old their group is.
 fn new_infos(group: &Group, delivery: &DeliveryState, policy: &Policy) -> Option<Pending> {
-    let unsent: BTreeSet<_> = group.unsent_alerts(delivery.sent_revision).into_iter().collect();
-    let first = group.alerts.iter().filter(|alert| unsent.contains(&alert.key)).map(|alert| alert.changed_at).min();
-    first.filter(|_| !group.is_inhibited()).map(|since| info_digest(since, policy))
+    let unsent: BTreeSet<_> = group
+        .unsent_alerts(delivery.sent_revision)
+        .into_iter()
+        .collect();
+    let first = group
+        .alerts
+        .iter()
+        .filter(|alert| unsent.contains(&alert.key))
+        .map(|alert| alert.changed_at)
+        .min();
+    first
+        .filter(|_| !group.is_inhibited())
+        .map(|since| info_digest(since, policy))
 }
 
-/// Whether the group has no message of its own. It gets a silent one if a more severe alert joins that is inhibited or held back.
+/// Whether the group has no message of its own. It gets a silent one if a more severe alert joins
+/// that is inhibited or held back.
 fn was_only_in_digests(group: &Group, delivery: &DeliveryState) -> bool {
-    delivery.sent_severity <= Some(Severity::Info) && delivery.main_message.is_none() && !group.is_notice()
+    delivery.sent_severity <= Some(Severity::Info)
+        && delivery.main_message.is_none()
+        && !group.is_notice()
 }
 
 /// The group still fires, and the target was sent a message about it.
@@ -220,13 +284,20 @@ fn update(
     if group.severity() == Severity::Info && was_only_in_digests(group, delivery) {
         return new_infos(group, delivery, policy);
     }
-    let edit = if can.edit { edit_or_repost(group, delivery) } else { data_message(group, delivery) };
+    let edit = if can.edit {
+        edit_or_repost(group, delivery)
+    } else {
+        data_message(group, delivery)
+    };
     match new_message(group, delivery, can.edit && delivery.main_message.is_none()).map(hold) {
         // While the new message is held back, the main message is edited.
         Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => {
             let followed_by = Some((message.ready_at, message.priority(group.open)));
             let earlier = edit.filter(|edit| edit.ready_at < message.ready_at);
-            Some(earlier.map_or(message, |edit| Pending { followed_by, ..edit }))
+            Some(earlier.map_or(message, |edit| Pending {
+                followed_by,
+                ..edit
+            }))
         }
         Some(message) => Some(message),
         None => edit,
@@ -242,10 +313,21 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
     let announced = delivery.announced_revision;
     let news = news(group, announced);
     if Some(severity) > delivery.sent_severity {
-        let kind = if main_message { Kind::Firing } else { Kind::Escalated };
-        return Some(Pending { main_message, ..about(kind, severity, group, &news) });
+        let kind = if main_message {
+            Kind::Firing
+        } else {
+            Kind::Escalated
+        };
+        return Some(Pending {
+            main_message,
+            ..about(kind, severity, group, &news)
+        });
     }
-    let reminder = Pending::new(Kind::Reminder, severity, group.reminded_at.unwrap_or(group.changed_at));
+    let reminder = Pending::new(
+        Kind::Reminder,
+        severity,
+        group.reminded_at.unwrap_or(group.changed_at),
+    );
     let reminder = (group.reminder_revision > announced).then_some(reminder);
     let message = match news.iter().map(|alert| alert.severity).max() {
         worst if group.reopened_revision > announced => {
@@ -254,50 +336,93 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
         Some(Severity::Critical) => Some(about(Kind::Joined, Severity::Critical, group, &news)),
         Some(worst) => {
             let ready_at = news::warnings_ready_at(group, delivery, &news);
-            // A reminder names the warnings too. It does not wait for them, and does not lose its severity to them.
-            let reminder = reminder.filter(|reminder| worst < severity || reminder.since < ready_at);
-            reminder.or_else(|| Some(Pending { ready_at, ..about(Kind::Joined, worst, group, &news) }))
+            // A reminder names the warnings too. It does not wait for them, and does not lose its
+            // severity to them.
+            let reminder =
+                reminder.filter(|reminder| worst < severity || reminder.since < ready_at);
+            reminder.or_else(|| {
+                Some(Pending {
+                    ready_at,
+                    ..about(Kind::Joined, worst, group, &news)
+                })
+            })
         }
         None => reminder,
     };
-    message.map(|message| Pending { main_message, ..message })
+    message.map(|message| Pending {
+        main_message,
+        ..message
+    })
 }
 
-/// A message about new alerts. Those of its severity decide since when it is due, and until when it is held back.
+/// A message about new alerts. Those of its severity decide since when it is due, and until when it
+/// is held back.
 fn about(kind: Kind, severity: Severity, group: &Group, news: &[&TrackedAlert]) -> Pending {
-    let alerts = || news.iter().copied().filter(|alert| alert.severity >= severity);
-    let since = alerts().map(|alert| alert.changed_at).min().unwrap_or(group.changed_at);
+    let alerts = || {
+        news.iter()
+            .copied()
+            .filter(|alert| alert.severity >= severity)
+    };
+    let since = alerts()
+        .map(|alert| alert.changed_at)
+        .min()
+        .unwrap_or(group.changed_at);
     let ready_at = alerts().map(news::held_until).min().unwrap_or_default();
-    Pending { ready_at, ..Pending::new(kind, severity, since) }
+    Pending {
+        ready_at,
+        ..Pending::new(kind, severity, since)
+    }
 }
 
 /// A silent message in place of an edit, if the group became unknown or data is back.
 fn data_message(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
     let has_changed = group.unknown_since().is_some() != delivery.shows_unknown;
-    let ready_at = delivery.data_sent_at.map(|at| at.after(DATA_INTERVAL)).unwrap_or_default();
+    let ready_at = delivery
+        .data_sent_at
+        .map(|at| at.after(DATA_INTERVAL))
+        .unwrap_or_default();
     let is_muted = group.is_inhibited() || group.suppression.is_some();
-    (has_changed && !is_muted)
-        .then(|| Pending { ready_at, ..Pending::new(Kind::Data, group.severity(), group.changed_at) })
+    (has_changed && !is_muted).then(|| Pending {
+        ready_at,
+        ..Pending::new(Kind::Data, group.severity(), group.changed_at)
+    })
 }
 
 /// An edit of the main message, or a new one if it was deleted.
 fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
     let sent = delivery.sent_revision;
     let (kind, changed, last_update) = match &delivery.main_message {
-        None => (Kind::Repost, group.state_revision > sent, delivery.sent_at.unwrap_or_default()),
+        None => (
+            Kind::Repost,
+            group.state_revision > sent,
+            delivery.sent_at.unwrap_or_default(),
+        ),
         Some(message) => {
             let old = group.changed_at.since(message.posted_at) >= OLD_MESSAGE;
-            let revision = if old { group.state_revision } else { group.revision };
+            let revision = if old {
+                group.state_revision
+            } else {
+                group.revision
+            };
             (Kind::Edit, revision > sent, message.updated_at)
         }
     };
     let ready_at = last_update.after(EDIT_INTERVAL);
     let pending = Pending::new(kind, group.severity(), group.changed_at);
-    changed.then_some(Pending { main_message: true, ready_at, ..pending })
+    changed.then_some(Pending {
+        main_message: true,
+        ready_at,
+        ..pending
+    })
 }
 
 /// The group is resolved, and the target was sent a message about it.
-fn end(group: &Group, delivery: &DeliveryState, can: Capabilities, policy: &Policy) -> Option<Pending> {
+fn end(
+    group: &Group,
+    delivery: &DeliveryState,
+    can: Capabilities,
+    policy: &Policy,
+) -> Option<Pending> {
     if was_only_in_digests(group, delivery) {
         return new_infos(group, delivery, policy);
     }
@@ -306,17 +431,26 @@ fn end(group: &Group, delivery: &DeliveryState, can: Capabilities, policy: &Poli
             && let Some(edit) = edit_or_repost(group, delivery)
         {
             let since = group.closed_at.unwrap_or(group.changed_at);
-            return Some(Pending { since, severity: group.peak_severity, ..edit });
+            return Some(Pending {
+                since,
+                severity: group.peak_severity,
+                ..edit
+            });
         }
         // A critical alert gets a message about its end, besides the edit.
-        return (!delivery.end_sent && group.peak_severity == Severity::Critical).then(|| resolved_message(group));
+        return (!delivery.end_sent && group.peak_severity == Severity::Critical)
+            .then(|| resolved_message(group));
     }
     let all_sent = delivery.end_sent && group.unsent_alerts(delivery.sent_revision).is_empty();
     (!all_sent).then(|| resolved_message(group))
 }
 
-/// A message about the end. If an alert was flapping, it is held back until the group has stayed resolved for a while.
+/// A message about the end. If an alert was flapping, it is held back until the group has stayed
+/// resolved for a while.
 fn resolved_message(group: &Group) -> Pending {
     let since = group.closed_at.unwrap_or(group.changed_at);
-    Pending { ready_at: group.end_held_until(), ..Pending::new(Kind::Resolved, group.peak_severity, since) }
+    Pending {
+        ready_at: group.end_held_until(),
+        ..Pending::new(Kind::Resolved, group.peak_severity, since)
+    }
 }

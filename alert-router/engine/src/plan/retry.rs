@@ -1,4 +1,5 @@
-//! When a failed notification is retried. The jitter is derived from the attempt's id, so that a replay gives the same times.
+//! When a failed notification is retried. The jitter is derived from the attempt's id, so that a
+//! replay gives the same times.
 
 use std::time::Duration;
 
@@ -6,27 +7,35 @@ use crate::names::{AttemptId, hash};
 use crate::policy::Capabilities;
 use crate::state::target::Failures;
 
-/// After this many failures while the target accepts other messages, the message itself is the likely cause. It is then retried
-/// less often.
+/// After this many failures while the target accepts other messages, the message itself is the
+/// likely cause. It is then retried less often.
 pub(crate) const SUSPECT: u32 = 3;
 
-/// Seconds between retries of a mail. A server with greylisting accepts the same mail after some minutes.
+/// Seconds between retries of a mail. A server with greylisting accepts the same mail after some
+/// minutes.
 const GREYLISTING: [u64; 7] = [30, 120, 300, 600, 1200, 2400, 3600];
-/// Seconds between retries while a target is unreachable; short, so that critical alerts follow soon after an outage.
+/// Seconds between retries while a target is unreachable; short, so that critical alerts follow
+/// soon after an outage.
 const UNREACHABLE: [u64; 6] = [1, 2, 4, 8, 16, 30];
 /// Seconds between retries of a message that fails while others are accepted.
 const SUSPECT_MESSAGE: [u64; 4] = [60, 120, 300, 600];
 /// The longest wait that is accepted from a target.
 const MAX_HINT: Duration = Duration::from_secs(900);
-/// How long a new critical alert waits for a stopped target. A storm must not become a storm of invalid requests.
+/// How long a new critical alert waits for a stopped target. A storm must not become a storm of
+/// invalid requests.
 pub(crate) const STOPPED_CRITICAL: Duration = Duration::from_secs(60);
-/// After how long a critical alert is sent again that was refused for good, if no other target has accepted it.
+/// After how long a critical alert is sent again that was refused for good, if no other target has
+/// accepted it.
 pub(crate) const REFUSED_CRITICAL: Duration = Duration::from_secs(1800);
 /// How long a target is stopped that no longer exists or refuses the credential.
 pub(crate) const STOPPED: Duration = Duration::from_secs(3600);
 
 /// The wait before a notification is retried.
-pub(crate) fn message_wait(can: Capabilities, failures: &Failures, attempt: &AttemptId) -> Duration {
+pub(crate) fn message_wait(
+    can: Capabilities,
+    failures: &Failures,
+    attempt: &AttemptId,
+) -> Duration {
     let seconds = if can.greylisting {
         step(&GREYLISTING, failures.count)
     } else if failures.while_target_up >= SUSPECT {
@@ -37,7 +46,8 @@ pub(crate) fn message_wait(can: Capabilities, failures: &Failures, attempt: &Att
     jittered(Duration::from_secs(seconds), attempt)
 }
 
-/// The wait before a target is tried again after `failures` consecutive failures, or what it asked for, up to [`MAX_HINT`].
+/// The wait before a target is tried again after `failures` consecutive failures, or what it asked
+/// for, up to [`MAX_HINT`].
 pub(crate) fn target_wait(failures: u32, hint: Option<Duration>, attempt: &AttemptId) -> Duration {
     let own = Duration::from_secs(step(&UNREACHABLE, failures));
     jittered(hint.map_or(own, |hint| hint.min(MAX_HINT)), attempt)
@@ -45,7 +55,9 @@ pub(crate) fn target_wait(failures: u32, hint: Option<Duration>, attempt: &Attem
 
 /// The wait after the `nth` failure, counted from 1. The last step is repeated.
 fn step(schedule: &[u64], nth: u32) -> u64 {
-    let index = usize::try_from(nth.saturating_sub(1)).unwrap_or(usize::MAX).min(schedule.len() - 1);
+    let index = usize::try_from(nth.saturating_sub(1))
+        .unwrap_or(usize::MAX)
+        .min(schedule.len() - 1);
     schedule[index]
 }
 
@@ -62,15 +74,32 @@ mod tests {
     use crate::names::TargetName;
 
     fn nth(number: u64) -> AttemptId {
-        AttemptId { target: TargetName("t".to_owned()), number }
+        AttemptId {
+            target: TargetName("t".to_owned()),
+            number,
+        }
     }
 
     #[test]
     fn mails_are_retried_as_greylisting_needs() {
-        let can = Capabilities { greylisting: true, ..Capabilities::default() };
+        let can = Capabilities {
+            greylisting: true,
+            ..Capabilities::default()
+        };
         for (tries, seconds) in [(1, 30), (2, 120), (3, 300), (7, 3600), (40, 3600)] {
-            let waited = message_wait(can, &Failures { count: tries, ..Failures::default() }, &nth(1)).as_secs_f64();
-            assert!((1.0..=1.1).contains(&(waited / f64::from(seconds))), "{tries}: {waited}");
+            let waited = message_wait(
+                can,
+                &Failures {
+                    count: tries,
+                    ..Failures::default()
+                },
+                &nth(1),
+            )
+            .as_secs_f64();
+            assert!(
+                (1.0..=1.1).contains(&(waited / f64::from(seconds))),
+                "{tries}: {waited}"
+            );
         }
     }
 
@@ -79,14 +108,22 @@ mod tests {
         assert!(target_wait(99, None, &nth(1)) <= Duration::from_secs(33));
         let hint = Duration::from_secs(42);
         assert!(target_wait(1, Some(hint), &nth(1)) >= hint);
-        assert!(target_wait(1, Some(Duration::from_secs(1 << 40)), &nth(1)) <= MAX_HINT + MAX_HINT / 10);
+        assert!(
+            target_wait(1, Some(Duration::from_secs(1 << 40)), &nth(1)) <= MAX_HINT + MAX_HINT / 10
+        );
     }
 
     #[test]
     fn jitter_is_bounded_and_the_same_for_the_same_attempt() {
         let second = Duration::from_secs(1);
-        let waits: Vec<_> = (0..200).map(|number| jittered(second, &nth(number))).collect();
-        assert!(waits.iter().all(|wait| (second..=second + second / 10).contains(wait)));
+        let waits: Vec<_> = (0..200)
+            .map(|number| jittered(second, &nth(number)))
+            .collect();
+        assert!(
+            waits
+                .iter()
+                .all(|wait| (second..=second + second / 10).contains(wait))
+        );
         assert!(waits.iter().any(|wait| *wait != waits[0]));
         assert_eq!(jittered(second, &nth(7)), waits[7]);
     }
@@ -94,7 +131,11 @@ mod tests {
     #[test]
     fn a_message_that_fails_while_others_are_accepted_is_retried_less_and_less_often() {
         let wait = |while_target_up| {
-            let failures = Failures { count: 9, while_target_up, ..Failures::default() };
+            let failures = Failures {
+                count: 9,
+                while_target_up,
+                ..Failures::default()
+            };
             message_wait(Capabilities::default(), &failures, &nth(1))
         };
         assert!(wait(2) < wait(3) && wait(3) < wait(6) && wait(6) < STOPPED);

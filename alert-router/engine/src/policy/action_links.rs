@@ -55,7 +55,9 @@ pub struct ActionLinks {
 
 impl fmt::Debug for ActionLinks {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("ActionLinks").field("url", &self.url).finish_non_exhaustive()
+        out.debug_struct("ActionLinks")
+            .field("url", &self.url)
+            .finish_non_exhaustive()
     }
 }
 
@@ -77,7 +79,13 @@ impl ActionLinks {
     }
 
     /// The URL for an action.
-    pub(crate) fn link(&self, action: Action, group: &GroupId, episode: u64, until: Timestamp) -> String {
+    pub(crate) fn link(
+        &self,
+        action: Action,
+        group: &GroupId,
+        episode: u64,
+        until: Timestamp,
+    ) -> String {
         let path = Self::path(action, group, episode, until);
         format!("{}/{path}/{}", self.url, (self.sign)(&path))
     }

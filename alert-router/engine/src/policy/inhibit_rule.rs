@@ -4,18 +4,20 @@ use super::Matcher;
 use crate::names::hash_number;
 use crate::webhook::Labels;
 
-/// A label that only inhibit rules see: the node that an alert is about, whichever label or annotation names it.
+/// A label that only inhibit rules see: the node that an alert is about, whichever label or
+/// annotation names it.
 const NODE: &str = "__node__";
 /// In `equal`: both alerts began at about the same time.
 const START: &str = "__start__";
 
-/// While an alert that the source matchers match fires, the alerts that the target matchers match are not announced by themselves.
-/// Its message lists them.
+/// While an alert that the source matchers match fires, the alerts that the target matchers match
+/// are not announced by themselves. Its message lists them.
 ///
-/// As in Alertmanager, an alert that both sides match is not inhibited by another such alert, and so not by itself.
+/// As in Alertmanager, an alert that both sides match is not inhibited by another such alert, and
+/// so not by itself.
 ///
-/// Two names are no labels of the alerts. `__node__` is the node that an alert is about, and `__start__` in `equal` asks that both began
-/// at about the same time.
+/// Two names are no labels of the alerts. `__node__` is the node that an alert is about, and
+/// `__start__` in `equal` asks that both began at about the same time.
 #[derive(Clone, Debug, Default)]
 pub struct InhibitRule {
     /// All must match the alert that inhibits.
@@ -34,10 +36,13 @@ pub(crate) struct Sides {
 }
 
 impl InhibitRule {
-    /// Whether the rule may concern alerts with this name. Most rules concern few names, so other labels need not be compared.
+    /// Whether the rule may concern alerts with this name. Most rules concern few names, so other
+    /// labels need not be compared.
     pub(crate) fn may_concern(&self, alertname: &str) -> bool {
         let may_match = |matchers: &[Matcher]| {
-            let mut on_name = matchers.iter().filter(|matcher| matcher.name() == "alertname");
+            let mut on_name = matchers
+                .iter()
+                .filter(|matcher| matcher.name() == "alertname");
             on_name.all(|matcher| matcher.matches_value(alertname))
         };
         may_match(&self.source_matchers) || may_match(&self.target_matchers)
@@ -45,13 +50,19 @@ impl InhibitRule {
 
     /// Whether its source is an alert of this name, and not just any.
     pub(crate) fn names_source(&self, alertname: &str) -> bool {
-        let mut on_name = self.source_matchers.iter().filter(|matcher| matcher.name() == "alertname");
-        on_name.any(|matcher| matcher.matches_value(alertname) && !matcher.matches_value("AnyOther"))
+        let mut on_name = self
+            .source_matchers
+            .iter()
+            .filter(|matcher| matcher.name() == "alertname");
+        on_name
+            .any(|matcher| matcher.matches_value(alertname) && !matcher.matches_value("AnyOther"))
     }
 
     /// Whether its source is a node that is down, or not ready.
     pub(crate) fn has_node_as_source(&self) -> bool {
-        self.source_matchers.iter().any(|matcher| matcher.name() == NODE)
+        self.source_matchers
+            .iter()
+            .any(|matcher| matcher.name() == NODE)
     }
 
     pub(crate) fn compares_nodes(&self) -> bool {
@@ -68,12 +79,20 @@ impl InhibitRule {
     }
 
     pub(crate) fn sides(&self, labels: &Labels) -> Sides {
-        let all_match = |matchers: &[Matcher]| matchers.iter().all(|matcher| matcher.matches(labels));
-        Sides { source: all_match(&self.source_matchers), target: all_match(&self.target_matchers) }
+        let all_match =
+            |matchers: &[Matcher]| matchers.iter().all(|matcher| matcher.matches(labels));
+        Sides {
+            source: all_match(&self.source_matchers),
+            target: all_match(&self.target_matchers),
+        }
     }
 
     /// A hash of the values that must be equal.
     pub(crate) fn equal_values(&self, labels: &Labels) -> u64 {
-        hash_number(self.equal.iter().map(|name| labels.get(name).map_or("", String::as_str)))
+        hash_number(
+            self.equal
+                .iter()
+                .map(|name| labels.get(name).map_or("", String::as_str)),
+        )
     }
 }

@@ -4,7 +4,8 @@ use regex_lite::Regex;
 
 use crate::webhook::Labels;
 
-/// A condition for one label. A missing label counts as empty. A regular expression must match the whole value.
+/// A condition for one label. A missing label counts as empty. A regular expression must match the
+/// whole value.
 #[derive(Clone, Debug)]
 pub struct Matcher {
     name: String,
@@ -44,9 +45,14 @@ impl Matcher {
         let shape = || MatcherError::Shape(text.to_owned());
         let at = text.find(['=', '!']).ok_or_else(shape)?;
         let (name, rest) = (text[..at].trim(), &text[at..]);
-        let operator = ["=~", "!~", "!=", "="].into_iter().find(|op| rest.starts_with(op)).ok_or_else(shape)?;
+        let operator = ["=~", "!~", "!=", "="]
+            .into_iter()
+            .find(|op| rest.starts_with(op))
+            .ok_or_else(shape)?;
         let value = unquote(rest[operator.len()..].trim()).ok_or_else(shape)?;
-        let name = unquote(name).filter(|name| !name.is_empty()).ok_or_else(shape)?;
+        let name = unquote(name)
+            .filter(|name| !name.is_empty())
+            .ok_or_else(shape)?;
         let condition = match operator {
             "=" => Condition::Equal(value),
             "!=" => Condition::NotEqual(value),
@@ -77,10 +83,13 @@ impl Matcher {
     }
 }
 
-/// A regular expression that must match the whole value. A dot also matches a newline, as in Alertmanager.
+/// A regular expression that must match the whole value. A dot also matches a newline, as in
+/// Alertmanager.
 fn anchored(pattern: &str) -> Result<Regex, MatcherError> {
-    Regex::new(&format!("^(?s:{pattern})$"))
-        .map_err(|source| MatcherError::Pattern { pattern: pattern.to_owned(), source })
+    Regex::new(&format!("^(?s:{pattern})$")).map_err(|source| MatcherError::Pattern {
+        pattern: pattern.to_owned(),
+        source,
+    })
 }
 
 /// Removes quotes and resolves escapes; `None` if a quote is not closed.
@@ -108,7 +117,10 @@ mod tests {
     use super::*;
 
     fn labels(pairs: &[(&str, &str)]) -> Labels {
-        pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()
+        pairs
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+            .collect()
     }
 
     fn matches(matcher: &str, pairs: &[(&str, &str)]) -> bool {
@@ -120,7 +132,10 @@ mod tests {
         let odin = [("node", "odin"), ("severity", "critical")];
         assert!(matches(r#"node="odin""#, &odin) && !matches("node=odi", &odin));
         assert!(matches("node != pi-1", &odin) && !matches("node!=odin", &odin));
-        assert!(matches(r#"node=~"odin|pi-.*""#, &odin) && !matches("node=~odi", &odin), "anchored at the end");
+        assert!(
+            matches(r#"node=~"odin|pi-.*""#, &odin) && !matches("node=~odi", &odin),
+            "anchored at the end"
+        );
         assert!(!matches("node=~din", &odin), "anchored at the start");
         assert!(matches("node!~pi-.*", &odin) && !matches("node!~od.n", &odin));
     }
@@ -137,12 +152,17 @@ mod tests {
 
     #[test]
     fn an_alternation_must_match_the_whole_value() {
-        assert!(!matches("node=~a|b", &[("node", "ab")]) && !matches("node=~a|b", &[("node", "xb")]));
+        assert!(
+            !matches("node=~a|b", &[("node", "ab")]) && !matches("node=~a|b", &[("node", "xb")])
+        );
     }
 
     #[test]
     fn names_may_be_any_text_and_values_may_contain_quotes() {
-        assert!(matches(r#""größe des topfs"="a \"b\" \\d""#, &[("größe des topfs", r#"a "b" \d"#)]));
+        assert!(matches(
+            r#""größe des topfs"="a \"b\" \\d""#,
+            &[("größe des topfs", r#"a "b" \d"#)]
+        ));
     }
 
     #[test]

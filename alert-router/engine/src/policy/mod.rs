@@ -37,7 +37,8 @@ pub struct Policy {
     pub inhibit_rules: Vec<InhibitRule>,
     /// How often there are reminders, unless a route sets another interval.
     pub reminders: Reminders,
-    /// When only critical alerts make a sound, unless a route sets other hours. The rest is sent when they end, in one message.
+    /// When only critical alerts make a sound, unless a route sets other hours. The rest is sent
+    /// when they end, in one message.
     pub quiet_hours: QuietHours,
     /// After how long the first message about an alert is marked as late.
     pub late_after: Duration,
@@ -47,7 +48,8 @@ pub struct Policy {
     pub info_every: Duration,
     /// If more new groups than this are waiting, they are sent in one message.
     pub storm: usize,
-    /// How long the end of an alert is kept for a target that accepts no messages. A firing alert is kept until it is delivered.
+    /// How long the end of an alert is kept for a target that accepts no messages. A firing alert
+    /// is kept until it is delivered.
     pub give_up_after: Duration,
     /// After how long without a webhook about it a group is stale.
     pub forget_after: Duration,
@@ -55,11 +57,13 @@ pub struct Policy {
     pub silent_after: BTreeMap<String, Duration>,
     /// The senders whose Watchdog alert must be that of this project's rules.
     pub expect_rules: Vec<String>,
-    /// How long the Watchdog alert may be missing once a sender has sent one; `None` for three times its usual interval, and at
-    /// least ten minutes. For the senders in `expect_rules` it counts from the start.
+    /// How long the Watchdog alert may be missing once a sender has sent one; `None` for three
+    /// times its usual interval, and at least ten minutes. For the senders in `expect_rules` it
+    /// counts from the start.
     pub watchdog_after: Option<Duration>,
-    /// Where the router serves the runbooks of this project, for links in messages. Without it they lead to the repository.
-    /// The name of a runbook replaces `{}`, or else is appended as a part of the path.
+    /// Where the router serves the runbooks of this project, for links in messages. Without it they
+    /// lead to the repository. The name of a runbook replaces `{}`, or else is appended as a part
+    /// of the path.
     pub runbooks_url: Option<String>,
     /// Links to act on an alert.
     pub action_links: Option<ActionLinks>,
@@ -74,32 +78,42 @@ pub struct Policy {
 impl Policy {
     /// Whether a second router gets the same webhooks.
     pub fn is_pair(&self) -> bool {
-        self.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness)
+        self.partner
+            .as_ref()
+            .is_some_and(|partner| partner.role != PartnerRole::Witness)
     }
 
     /// The senders whose silence is reported even if they have never sent anything.
     pub fn expected_senders(&self) -> impl Iterator<Item = &String> {
-        let is_awaited = |name: &&String| self.awaits_watchdog(name) && !self.silent_after.contains_key(*name);
-        self.silent_after.keys().chain(self.expect_rules.iter().filter(is_awaited))
+        let is_awaited =
+            |name: &&String| self.awaits_watchdog(name) && !self.silent_after.contains_key(*name);
+        self.silent_after
+            .keys()
+            .chain(self.expect_rules.iter().filter(is_awaited))
     }
 
     pub(crate) fn expects_rules(&self, sender: &str) -> bool {
         self.expect_rules.iter().any(|expected| expected == sender)
     }
 
-    /// Whether the first Watchdog alert of a sender is due within `watchdog_after`. Without that, it may not be routed here.
+    /// Whether the first Watchdog alert of a sender is due within `watchdog_after`. Without that,
+    /// it may not be routed here.
     pub(crate) fn awaits_watchdog(&self, sender: &str) -> bool {
         self.watchdog_after.is_some() && self.expects_rules(sender)
     }
 
     /// Whether this router sends only what its partner does not.
     pub fn is_standby(&self) -> bool {
-        self.partner.as_ref().is_some_and(|partner| partner.role == PartnerRole::Standby)
+        self.partner
+            .as_ref()
+            .is_some_and(|partner| partner.role == PartnerRole::Standby)
     }
 
     /// Whether a partner's target of this name is the same. A silent one is a page of each router.
     pub(crate) fn is_shared(&self, target: &TargetName) -> bool {
-        self.targets.get(target).is_some_and(|target| !target.silent)
+        self.targets
+            .get(target)
+            .is_some_and(|target| !target.silent)
     }
 }
 
@@ -117,21 +131,27 @@ pub struct Target {
 /// What a target can do. The engine does not know the kinds of targets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Capabilities {
-    /// Messages can be edited. Each group then has a main message that is kept up to date, and short messages that make a sound.
-    /// Without this every message is complete.
+    /// Messages can be edited. Each group then has a main message that is kept up to date, and
+    /// short messages that make a sound. Without this every message is complete.
     pub edit: bool,
     /// A text file can be attached.
     pub attach: bool,
     /// Messages can reply to an earlier one, so that all messages about an episode form a thread.
     pub thread: bool,
-    /// The server may refuse a message at first and accept it some minutes later, as mail servers do.
+    /// The server may refuse a message at first and accept it some minutes later, as mail servers
+    /// do.
     pub greylisting: bool,
 }
 
 impl Default for Capabilities {
     /// A chat, in which messages can be edited and have attachments.
     fn default() -> Self {
-        Self { edit: true, attach: true, thread: false, greylisting: false }
+        Self {
+            edit: true,
+            attach: true,
+            thread: false,
+            greylisting: false,
+        }
     }
 }
 
@@ -157,7 +177,11 @@ pub struct Bounds {
 
 impl Default for Bounds {
     fn default() -> Self {
-        Self { groups: 4096, alerts: 2000, timeline: 64 }
+        Self {
+            groups: 4096,
+            alerts: 2000,
+            timeline: 64,
+        }
     }
 }
 
@@ -190,7 +214,9 @@ impl Default for Policy {
 }
 
 /// The severity of an alert. More severe ones are greater, and are sent first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 pub enum Severity {
     /// Nothing to do. Its messages make no sound.
     Info,
@@ -213,11 +239,24 @@ impl Severity {
 
     /// The severity in the label `severity`, with the values that other rule sets use.
     pub fn of(labels: &Labels) -> Self {
-        let in_any_case =
-            || labels.iter().find(|(name, _)| name.eq_ignore_ascii_case("severity")).map(|(_, value)| value);
-        match labels.get("severity").or_else(in_any_case).map(|value| value.trim().to_ascii_lowercase()).as_deref() {
-            Some("critical" | "crit" | "page" | "fatal" | "emergency" | "disaster" | "p1") => Self::Critical,
-            Some("info" | "information" | "informational" | "notice" | "none" | "debug" | "low") => Self::Info,
+        let in_any_case = || {
+            labels
+                .iter()
+                .find(|(name, _)| name.eq_ignore_ascii_case("severity"))
+                .map(|(_, value)| value)
+        };
+        match labels
+            .get("severity")
+            .or_else(in_any_case)
+            .map(|value| value.trim().to_ascii_lowercase())
+            .as_deref()
+        {
+            Some("critical" | "crit" | "page" | "fatal" | "emergency" | "disaster" | "p1") => {
+                Self::Critical
+            }
+            Some(
+                "info" | "information" | "informational" | "notice" | "none" | "debug" | "low",
+            ) => Self::Info,
             _ => Self::Warning,
         }
     }
@@ -231,8 +270,19 @@ mod tests {
     fn an_unknown_or_missing_severity_is_a_warning() {
         let of = |value: &str| Severity::of(&[("severity".to_owned(), value.to_owned())].into());
         assert_eq!([of("critical"), of(" PAGE ")], [Severity::Critical; 2]);
-        assert_eq!(Severity::of(&[("Severity".to_owned(), "critical".to_owned())].into()), Severity::Critical);
+        assert_eq!(
+            Severity::of(&[("Severity".to_owned(), "critical".to_owned())].into()),
+            Severity::Critical
+        );
         assert_eq!([of("none"), of("info")], [Severity::Info; 2]);
-        assert_eq!([of("warning"), of("kritisch"), of(""), Severity::of(&Labels::new())], [Severity::Warning; 4]);
+        assert_eq!(
+            [
+                of("warning"),
+                of("kritisch"),
+                of(""),
+                Severity::of(&Labels::new())
+            ],
+            [Severity::Warning; 4]
+        );
     }
 }

@@ -8,8 +8,9 @@ use crate::time::{Timestamp, Zone};
 
 const DAY: u32 = 86_400;
 
-/// A part of the day by the local clock, as seconds since midnight: from the first until before the second. The second may be smaller,
-/// for hours across midnight. If both are equal, there are no quiet hours.
+/// A part of the day by the local clock, as seconds since midnight: from the first until before the
+/// second. The second may be smaller, for hours across midnight. If both are equal, there are no
+/// quiet hours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuietHours {
     /// The first second.
@@ -40,17 +41,33 @@ mod tests {
     const MIDNIGHT: i64 = 1_792_886_400;
 
     fn end(hours: (u32, u32), hour: i64) -> Option<i64> {
-        let zone = Zone { offsets: vec![(Timestamp(0), 7200), (Timestamp::from_secs(MIDNIGHT + 3600), 3600)] };
-        let quiet = QuietHours { from: hours.0 * HOUR, until: hours.1 * HOUR };
+        let zone = Zone {
+            offsets: vec![
+                (Timestamp(0), 7200),
+                (Timestamp::from_secs(MIDNIGHT + 3600), 3600),
+            ],
+        };
+        let quiet = QuietHours {
+            from: hours.0 * HOUR,
+            until: hours.1 * HOUR,
+        };
         let at = Timestamp::from_secs(MIDNIGHT + hour * 3600);
-        quiet.end(at, &zone).map(|end| (end.secs() - MIDNIGHT) / 3600)
+        quiet
+            .end(at, &zone)
+            .map(|end| (end.secs() - MIDNIGHT) / 3600)
     }
 
     #[test]
     fn they_end_by_the_local_clock_also_in_a_night_of_a_clock_change() {
         // 22:00 to 07:00 is 20:00 to 06:00 UTC in this night.
-        assert_eq!([-5, -4, 0, 5, 6].map(|hour| end((22, 7), hour)), [None, Some(6), Some(6), Some(6), None]);
-        assert_eq!([10, 11, 12].map(|hour| end((12, 13), hour)), [None, Some(12), None]);
+        assert_eq!(
+            [-5, -4, 0, 5, 6].map(|hour| end((22, 7), hour)),
+            [None, Some(6), Some(6), Some(6), None]
+        );
+        assert_eq!(
+            [10, 11, 12].map(|hour| end((12, 13), hour)),
+            [None, Some(12), None]
+        );
     }
 
     #[test]

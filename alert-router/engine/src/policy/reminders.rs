@@ -16,13 +16,20 @@ pub struct Reminders {
 impl Default for Reminders {
     fn default() -> Self {
         const HOUR: u64 = 3600;
-        Self { critical: Duration::from_secs(4 * HOUR), warning: Duration::from_secs(24 * HOUR) }
+        Self {
+            critical: Duration::from_secs(4 * HOUR),
+            warning: Duration::from_secs(24 * HOUR),
+        }
     }
 }
 
 impl Reminders {
     /// The interval for a severity.
     pub(crate) fn interval(&self, severity: Severity) -> Duration {
-        if severity == Severity::Critical { self.critical } else { self.warning }
+        if severity == Severity::Critical {
+            self.critical
+        } else {
+            self.warning
+        }
     }
 }

@@ -6,7 +6,8 @@ use super::{Matcher, Policy, QuietHours};
 use crate::names::TargetName;
 use crate::webhook::Labels;
 
-/// A node of the route tree. The first child that matches takes the alert. If it says `continue`, later ones are tried, too.
+/// A node of the route tree. The first child that matches takes the alert. If it says `continue`,
+/// later ones are tried, too.
 #[derive(Clone, Debug, Default)]
 pub struct Route {
     /// All must match. No matchers match everything. Those of the root are ignored.
@@ -50,10 +51,16 @@ pub struct RouteMatch {
 }
 
 impl Policy {
-    /// The routes that alerts with these labels take, in the order of the tree. There is at least one, which may have no targets.
+    /// The routes that alerts with these labels take, in the order of the tree. There is at least
+    /// one, which may have no targets.
     pub fn matching_routes(&self, labels: &Labels) -> Vec<RouteMatch> {
         let targets = self.targets.keys().cloned().collect();
-        let all_targets = RouteMatch { targets, fallback: None, reminder: None, quiet_hours: None };
+        let all_targets = RouteMatch {
+            targets,
+            fallback: None,
+            reminder: None,
+            quiet_hours: None,
+        };
         let mut matching_routes = Vec::new();
         walk(&self.routes, &all_targets, labels, &mut matching_routes);
         matching_routes
@@ -65,9 +72,13 @@ impl Policy {
             return false;
         }
         let routes = self.matching_routes(labels);
-        let is_silent = |name: &TargetName| self.targets.get(name).is_none_or(|target| target.silent);
+        let is_silent =
+            |name: &TargetName| self.targets.get(name).is_none_or(|target| target.silent);
         routes.iter().any(|route| route.targets.is_empty())
-            && routes.iter().flat_map(|route| &route.targets).all(is_silent)
+            && routes
+                .iter()
+                .flat_map(|route| &route.targets)
+                .all(is_silent)
     }
 }
 
@@ -77,11 +88,28 @@ impl Route {
     }
 }
 
-fn walk(route: &Route, parent: &RouteMatch, labels: &Labels, matching_routes: &mut Vec<RouteMatch>) {
-    let targets = if route.targets.is_empty() { &parent.targets } else { &route.targets };
+fn walk(
+    route: &Route,
+    parent: &RouteMatch,
+    labels: &Labels,
+    matching_routes: &mut Vec<RouteMatch>,
+) {
+    let targets = if route.targets.is_empty() {
+        &parent.targets
+    } else {
+        &route.targets
+    };
     let here = RouteMatch {
-        targets: if route.drop { Vec::new() } else { targets.clone() },
-        fallback: route.fallback.as_ref().or(parent.fallback.as_ref()).cloned(),
+        targets: if route.drop {
+            Vec::new()
+        } else {
+            targets.clone()
+        },
+        fallback: route
+            .fallback
+            .as_ref()
+            .or(parent.fallback.as_ref())
+            .cloned(),
         reminder: route.reminder.or(parent.reminder),
         quiet_hours: route.quiet_hours.or(parent.quiet_hours),
     };
@@ -105,7 +133,10 @@ mod tests {
 
     fn to(name: &str, matchers: &[&str], continue_matching: bool) -> Route {
         Route {
-            matchers: matchers.iter().map(|text| Matcher::parse(text).unwrap()).collect(),
+            matchers: matchers
+                .iter()
+                .map(|text| Matcher::parse(text).unwrap())
+                .collect(),
             targets: vec![TargetName(name.to_owned())],
             continue_matching,
             ..Route::default()
@@ -113,21 +144,41 @@ mod tests {
     }
 
     fn targets_of(root: Route, pairs: &[(&str, &str)]) -> Vec<String> {
-        let policy = Policy { routes: root, ..Policy::default() };
-        let labels = pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
-        policy.matching_routes(&labels).into_iter().flat_map(|route| route.targets).map(|target| target.0).collect()
+        let policy = Policy {
+            routes: root,
+            ..Policy::default()
+        };
+        let labels = pairs
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+            .collect();
+        policy
+            .matching_routes(&labels)
+            .into_iter()
+            .flat_map(|route| route.targets)
+            .map(|target| target.0)
+            .collect()
     }
 
     fn tree() -> Route {
         let mut phone = to("phone", &["severity=critical"], true);
         phone.routes = vec![to("night", &["node=~pi-.*"], false)];
-        Route { routes: vec![phone, to("mail", &["severity!=info"], false)], ..to("log", &[], false) }
+        Route {
+            routes: vec![phone, to("mail", &["severity!=info"], false)],
+            ..to("log", &[], false)
+        }
     }
 
     #[test]
     fn the_first_matching_child_takes_the_alert_and_continue_tries_the_next() {
-        assert_eq!(targets_of(tree(), &[("severity", "critical"), ("node", "odin")]), ["phone", "mail"]);
-        assert_eq!(targets_of(tree(), &[("severity", "critical"), ("node", "pi-1")]), ["night", "mail"]);
+        assert_eq!(
+            targets_of(tree(), &[("severity", "critical"), ("node", "odin")]),
+            ["phone", "mail"]
+        );
+        assert_eq!(
+            targets_of(tree(), &[("severity", "critical"), ("node", "pi-1")]),
+            ["night", "mail"]
+        );
         assert_eq!(targets_of(tree(), &[("severity", "warning")]), ["mail"]);
     }
 
@@ -140,7 +191,9 @@ mod tests {
     fn without_routes_alerts_go_to_all_targets() {
         let mut policy = Policy::default();
         for name in ["a", "b"] {
-            policy.targets.insert(TargetName(name.to_owned()), super::super::Target::default());
+            policy
+                .targets
+                .insert(TargetName(name.to_owned()), super::super::Target::default());
         }
         assert_eq!(policy.matching_routes(&Labels::new())[0].targets.len(), 2);
     }
@@ -150,9 +203,20 @@ mod tests {
         let day = Duration::from_secs(86_400);
         let mut root = tree();
         root.routes[0].reminder = Some(day);
-        let policy = Policy { routes: root, ..Policy::default() };
-        let labels = [("severity".to_owned(), "critical".to_owned()), ("node".to_owned(), "pi-1".to_owned())].into();
-        let reminders: Vec<_> = policy.matching_routes(&labels).iter().map(|route| route.reminder).collect();
+        let policy = Policy {
+            routes: root,
+            ..Policy::default()
+        };
+        let labels = [
+            ("severity".to_owned(), "critical".to_owned()),
+            ("node".to_owned(), "pi-1".to_owned()),
+        ]
+        .into();
+        let reminders: Vec<_> = policy
+            .matching_routes(&labels)
+            .iter()
+            .map(|route| route.reminder)
+            .collect();
         assert_eq!(reminders, [Some(day), None]);
     }
 }

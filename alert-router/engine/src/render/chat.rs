@@ -1,5 +1,5 @@
-//! Renders the content for a chat service with text styles and links, such as Slack or Telegram. The result has no markup: a kind of
-//! target writes the spans in its own.
+//! Renders the content for a chat service with text styles and links, such as Slack or Telegram.
+//! The result has no markup: a kind of target writes the spans in its own.
 
 use super::content::{AlertList, Content};
 use super::message::{ChatMessage, Link, Span};
@@ -15,35 +15,72 @@ const MAX_PARAGRAPH: usize = 500;
 /// The most parts of a sentence with commands. Telegram ignores styles after the hundredth.
 const MAX_SPANS: usize = 21;
 
-/// Renders the message. A target that cannot edit has no main message, so each of its messages says everything.
+/// Renders the message. A target that cannot edit has no main message, so each of its messages says
+/// everything.
 pub(super) fn render(content: &Content, notification: &Notification) -> ChatMessage {
     let shows_all = discord::shows_all(notification) || !notification.can.edit;
     let is_rich = !notification.plain;
     let before = introduction(content, notification, shows_all);
-    let after = if shows_all { details(content, is_rich) } else { Vec::new() };
+    let after = if shows_all {
+        details(content, is_rich)
+    } else {
+        Vec::new()
+    };
     let line = escape::chat(&content.line);
-    let footer = if shows_all && is_rich { escape::chat(&content.footer) } else { String::new() };
-    let used = before.iter().chain(&after).flatten().map(|span| units(span.text()) + 2).sum::<usize>();
+    let footer = if shows_all && is_rich {
+        escape::chat(&content.footer)
+    } else {
+        String::new()
+    };
+    let used = before
+        .iter()
+        .chain(&after)
+        .flatten()
+        .map(|span| units(span.text()) + 2)
+        .sum::<usize>();
     let room = MAX_TEXT.saturating_sub(used + units(&line) + units(&footer));
-    let alerts = if shows_all { &content.alerts } else { &content.new_alerts };
+    let alerts = if shows_all {
+        &content.alerts
+    } else {
+        &content.new_alerts
+    };
     let (list, is_complete) = list(alerts, room, shows_all && notification.can.attach);
     // A file cannot be edited, so an edit brings another one only if it has new alerts.
-    let has_news = notification.edits.is_none() || notification.groups.iter().any(|group| !group.alerts.is_empty());
-    let needs_file = shows_all && notification.can.attach && has_news && (content.attach_list || !is_complete);
+    let has_news = notification.edits.is_none()
+        || notification
+            .groups
+            .iter()
+            .any(|group| !group.alerts.is_empty());
+    let needs_file =
+        shows_all && notification.can.attach && has_news && (content.attach_list || !is_complete);
     let silent = discord::is_silent(content, notification) || (!shows_all && content.resolved);
     let announces = notification.announces() && !silent && notification.severity > Severity::Info;
     // A short reply that reports the end leaves the links to the main message.
-    let links = if is_rich && (shows_all || !content.resolved) { &content.links[..] } else { &[] };
+    let links = if is_rich && (shows_all || !content.resolved) {
+        &content.links[..]
+    } else {
+        &[]
+    };
     let mut paragraphs = [before, vec![plain(&list)], after].concat();
     paragraphs.retain(|spans| !spans.is_empty());
     ChatMessage {
         line,
         paragraphs,
         footer,
-        links: links.iter().map(|link| Link { label: link.label.clone(), url: link.url.clone() }).collect(),
+        links: links
+            .iter()
+            .map(|link| Link {
+                label: link.label.clone(),
+                url: link.url.clone(),
+            })
+            .collect(),
         silent,
         announces: announces.then_some(notification.severity),
-        reply_to: if is_rich && !shows_all { content.main_message_id.clone() } else { None },
+        reply_to: if is_rich && !shows_all {
+            content.main_message_id.clone()
+        } else {
+            None
+        },
         attachment: needs_file.then(|| discord::attachment(content)),
     }
 }
@@ -68,9 +105,13 @@ fn introduction(content: &Content, notification: &Notification, shows_all: bool)
 
 /// What the alerts do not say, the facts and the timeline.
 fn details(content: &Content, is_rich: bool) -> Vec<Vec<Span>> {
-    let facts = mail::facts(content).into_iter().map(|(name, value)| format!("{name}: {value}"));
-    let mut timeline: Vec<String> =
-        mail::timeline(content).into_iter().map(|(time, text)| format!("{time} {text}")).collect();
+    let facts = mail::facts(content)
+        .into_iter()
+        .map(|(name, value)| format!("{name}: {value}"));
+    let mut timeline: Vec<String> = mail::timeline(content)
+        .into_iter()
+        .map(|(time, text)| format!("{time} {text}"))
+        .collect();
     while timeline.iter().map(|entry| units(entry) + 1).sum::<usize>() > MAX_PARAGRAPH {
         timeline.remove(0);
     }
@@ -78,10 +119,14 @@ fn details(content: &Content, is_rich: bool) -> Vec<Vec<Span>> {
     if is_rich {
         paragraphs.extend([facts.collect::<Vec<_>>().join(" · "), timeline.join("\n")]);
     }
-    paragraphs.iter().map(|text| plain(&cut(text, MAX_PARAGRAPH))).collect()
+    paragraphs
+        .iter()
+        .map(|text| plain(&cut(text, MAX_PARAGRAPH)))
+        .collect()
 }
 
-/// The lines of the alerts that fit into `room`, with the number of the others; and whether all fit.
+/// The lines of the alerts that fit into `room`, with the number of the others; and whether all
+/// fit.
 fn list(alerts: &AlertList, room: usize, has_file: bool) -> (String, bool) {
     let mut used = 50;
     let fits = |line: &&str| {
@@ -96,7 +141,11 @@ fn list(alerts: &AlertList, room: usize, has_file: bool) -> (String, bool) {
 }
 
 fn plain(text: &str) -> Vec<Span> {
-    Some(escape::chat(text)).filter(|text| !text.is_empty()).map(Span::Plain).into_iter().collect()
+    Some(escape::chat(text))
+        .filter(|text| !text.is_empty())
+        .map(Span::Plain)
+        .into_iter()
+        .collect()
 }
 
 /// A sentence of a rule, with its commands in backticks.

@@ -1,4 +1,5 @@
-//! Host names that only the DNS of a Kubernetes cluster resolves. A link to one leads nowhere on a phone.
+//! Host names that only the DNS of a Kubernetes cluster resolves. A link to one leads nowhere on a
+//! phone.
 
 use crate::describe::{deployment_of, namespace_of_prometheus};
 use crate::state::PackedLabels;
@@ -15,15 +16,28 @@ const NAMESPACES: [&str; 8] = [
     "metrics",
 ];
 /// Usual domains of a home network. A namespace may have such a name too.
-const LAN_DOMAINS: [&str; 9] =
-    ["lan", "home", "local", "internal", "localdomain", "intranet", "private", "homelab", "house"];
+const LAN_DOMAINS: [&str; 9] = [
+    "lan",
+    "home",
+    "local",
+    "internal",
+    "localdomain",
+    "intranet",
+    "private",
+    "homelab",
+    "house",
+];
 /// How the charts and the operator end the names of their services.
 const SERVICES: [&str; 4] = ["-prometheus", "-alertmanager", "-grafana", "-operated"];
 
-/// Whether a host, in lower case, is a service or a pod. `labels` are those of the alert with the link.
+/// Whether a host, in lower case, is a service or a pod. `labels` are those of the alert with the
+/// link.
 pub(super) fn is_inside_cluster(host: &str, has_port: bool, labels: &PackedLabels) -> bool {
     match host.trim_end_matches('.').split('.').collect::<Vec<_>>()[..] {
-        [_, .., "svc" | "pod"] | [.., "cluster", "local"] | [_, _, "svc", ..] | [_, _, _, "svc", ..] => true,
+        [_, .., "svc" | "pod"]
+        | [.., "cluster", "local"]
+        | [_, _, "svc", ..]
+        | [_, _, _, "svc", ..] => true,
         [name] => is_pod(name) || is_of_operator(name),
         [pod, service, ..] if is_pod(pod) && is_of_operator(service) => true,
         [service, domain] => is_in_namespace(service, domain, has_port, labels),
@@ -39,7 +53,10 @@ fn is_of_operator(service: &str) -> bool {
 fn is_pod(name: &str) -> bool {
     let is_of_stateful_set = |(set, number): (&str, &str)| {
         let is_server = set.contains("prometheus") || set.contains("alertmanager");
-        is_server && number.parse::<u8>().is_ok_and(|number| number == 0 || set.contains('-'))
+        is_server
+            && number
+                .parse::<u8>()
+                .is_ok_and(|number| number == 0 || set.contains('-'))
     };
     deployment_of(name).is_some() || name.rsplit_once('-').is_some_and(is_of_stateful_set)
 }

@@ -1,4 +1,5 @@
-//! Lists the alerts that the alerts of a message explain, which have no message of their own, and the cause of unknown ones.
+//! Lists the alerts that the alerts of a message explain, which have no message of their own, and
+//! the cause of unknown ones.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -24,29 +25,48 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
     alerts.sort_by_key(|&alert| (Reverse(alert.severity), alert.started_at(), &alert.key));
     let mut texts = named(&alerts);
     if alerts.len() > MAX_NAMED {
-        texts.push(format!("and {} more, all in the file", alerts.len() - MAX_NAMED));
+        texts.push(format!(
+            "and {} more, all in the file",
+            alerts.len() - MAX_NAMED
+        ));
         content.alerts.add_to_file(&alerts);
         content.attach_list = true;
     }
-    content.omissions.push(format!("Also: {}", texts.join(", ")));
+    content
+        .omissions
+        .push(format!("Also: {}", texts.join(", ")));
 }
 
-/// The texts of those that are named, each once. Many alerts of one rule do not crowd out the other rules.
+/// The texts of those that are named, each once. Many alerts of one rule do not crowd out the other
+/// rules.
 fn named(alerts: &[&TrackedAlert]) -> Vec<String> {
     let (mut rules, mut texts) = (BTreeSet::new(), BTreeSet::new());
-    let (first, further): (Vec<&TrackedAlert>, Vec<_>) = alerts
-        .iter()
-        .partition(|alert| rules.insert(alert.labels.get("alertname")) || alert.severity == Severity::Critical);
+    let (first, further): (Vec<&TrackedAlert>, Vec<_>) = alerts.iter().partition(|alert| {
+        rules.insert(alert.labels.get("alertname")) || alert.severity == Severity::Critical
+    });
     let named = first.into_iter().chain(further).take(MAX_NAMED);
-    named.map(describe::short_text).filter(|text| texts.insert(text.clone())).collect()
+    named
+        .map(describe::short_text)
+        .filter(|text| texts.insert(text.clone()))
+        .collect()
 }
 
 fn find<'a>(state: &'a State, notification: &Notification) -> Vec<&'a TrackedAlert> {
-    let own: BTreeSet<&GroupId> = notification.groups.iter().map(|notified| &notified.group).collect();
-    let listed = own.iter().flat_map(|id| state.inhibitions.listed(id)).filter(|alert| !own.contains(&alert.group));
-    let listed: BTreeSet<(&GroupId, &AlertKey)> = listed.map(|alert| (&alert.group, &alert.key)).collect();
+    let own: BTreeSet<&GroupId> = notification
+        .groups
+        .iter()
+        .map(|notified| &notified.group)
+        .collect();
+    let listed = own
+        .iter()
+        .flat_map(|id| state.inhibitions.listed(id))
+        .filter(|alert| !own.contains(&alert.group));
+    let listed: BTreeSet<(&GroupId, &AlertKey)> =
+        listed.map(|alert| (&alert.group, &alert.key)).collect();
     let groups: BTreeSet<&GroupId> = listed.iter().map(|(id, _)| *id).collect();
-    let groups = groups.into_iter().filter_map(|id| state.groups.get_key_value(id));
+    let groups = groups
+        .into_iter()
+        .filter_map(|id| state.groups.get_key_value(id));
     groups
         .flat_map(|(id, group)| group.firing().map(move |alert| (id, alert)))
         .filter(|(id, alert)| listed.contains(&(*id, &alert.key)))
@@ -54,24 +74,47 @@ fn find<'a>(state: &'a State, notification: &Notification) -> Vec<&'a TrackedAle
         .collect()
 }
 
-/// Names the cause of a group that is unknown, and the unknown alerts of which a group is the cause.
+/// Names the cause of a group that is unknown, and the unknown alerts of which a group is the
+/// cause.
 pub(super) fn add_causes(content: &mut Content, state: &State, notification: &Notification) {
-    let [notified] = notification.groups.as_slice() else { return };
-    let Some((id, group)) = state.groups.get_key_value(&notified.group) else { return };
+    let [notified] = notification.groups.as_slice() else {
+        return;
+    };
+    let Some((id, group)) = state.groups.get_key_value(&notified.group) else {
+        return;
+    };
     if group.unknown().next().is_none() && !may_be_cause(group) {
         return;
     }
     let causes = Causes::new(state);
-    if let Some(cause) = causes.of(id, group).and_then(|cause| state.groups.get(cause)) {
-        content.omissions.push(format!("Probable cause: {}", describe::subject(cause)));
+    if let Some(cause) = causes
+        .of(id, group)
+        .and_then(|cause| state.groups.get(cause))
+    {
+        content
+            .omissions
+            .push(format!("Probable cause: {}", describe::subject(cause)));
     }
-    let explained = state.groups.iter().filter(|(other, group)| causes.of(other, group) == Some(id));
+    let explained = state
+        .groups
+        .iter()
+        .filter(|(other, group)| causes.of(other, group) == Some(id));
     let mut alerts: Vec<&TrackedAlert> = explained.flat_map(|(_, group)| group.unknown()).collect();
-    alerts.sort_by_key(|alert| (Reverse(alert.severity), alert.is_inhibited(), alert.started_at()));
+    alerts.sort_by_key(|alert| {
+        (
+            Reverse(alert.severity),
+            alert.is_inhibited(),
+            alert.started_at(),
+        )
+    });
     let name = |alert: &&TrackedAlert| cut(&describe::short_text(alert), 60);
     let mut names: Vec<String> = alerts.iter().take(MAX_NAMED).map(name).collect();
-    names.extend((alerts.len() > MAX_NAMED).then(|| format!("and {} more", alerts.len() - MAX_NAMED)));
+    names.extend(
+        (alerts.len() > MAX_NAMED).then(|| format!("and {} more", alerts.len() - MAX_NAMED)),
+    );
     if !names.is_empty() {
-        content.omissions.push(format!("No data about: {}", names.join(", ")));
+        content
+            .omissions
+            .push(format!("No data about: {}", names.join(", ")));
     }
 }

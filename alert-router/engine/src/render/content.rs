@@ -1,5 +1,5 @@
-//! The content of a message as plain text, in the order in which every kind of target shows it, with the list of its alerts and
-//! the attached text file with all of them.
+//! The content of a message as plain text, in the order in which every kind of target shows it,
+//! with the list of its alerts and the attached text file with all of them.
 
 use std::cmp::Reverse;
 
@@ -23,7 +23,8 @@ const MAX_FACTS: usize = 5;
 pub(super) const MAX_SENTENCE: usize = 600;
 
 /// The description of a stale group.
-const STALE: &str = "Nobody knows whether this still fires. It may be silenced, or Alertmanager was set up anew.";
+const STALE: &str =
+    "Nobody knows whether this still fires. It may be silenced, or Alertmanager was set up anew.";
 
 /// Everything that a message contains.
 #[derive(Clone, Debug, Default)]
@@ -75,15 +76,30 @@ pub(super) struct Content {
 }
 
 impl Content {
-    /// The group was deleted. This does not happen, because groups with a notification in flight are kept.
+    /// The group was deleted. This does not happen, because groups with a notification in flight
+    /// are kept.
     pub(super) fn without_group(notification: &Notification) -> Self {
-        let line = line::with_mark(line::mark(notification.severity), "an alert about which nothing is known any more");
-        Self { subject: "alert".to_owned(), title: "Alert".to_owned(), line, ..Self::default() }
+        let line = line::with_mark(
+            line::mark(notification.severity),
+            "an alert about which nothing is known any more",
+        );
+        Self {
+            subject: "alert".to_owned(),
+            title: "Alert".to_owned(),
+            line,
+            ..Self::default()
+        }
     }
 
     /// The content of a message about one group.
-    pub(super) fn for_group(id: &GroupId, group: &Group, policy: &Policy, notification: &Notification) -> Self {
-        // A line about the alerts that have joined must not be followed by the command for an older one.
+    pub(super) fn for_group(
+        id: &GroupId,
+        group: &Group,
+        policy: &Policy,
+        notification: &Notification,
+    ) -> Self {
+        // A line about the alerts that have joined must not be followed by the command for an older
+        // one.
         let news = line::new_alerts(group, notification);
         let is_about_news = line::is_about_news(group, notification, &news);
         let new = news.iter().copied().filter(|_| is_about_news);
@@ -116,12 +132,18 @@ impl Content {
             },
             description: description(group, firing_alert, shows_news),
             action: firing_alert.and_then(action),
-            alerts: if group.alerts.len() > 1 { all_alerts(&[group]) } else { AlertList::default() },
+            alerts: if group.alerts.len() > 1 {
+                all_alerts(&[group])
+            } else {
+                AlertList::default()
+            },
             new_alerts: new_alerts(group, notification),
             omissions: omissions(group, policy, notification.at),
             facts: facts(group),
             since: Some(group.started_at()),
-            duration: group.ended_at().map(|ended_at| duration(ended_at.since(group.started_at()))),
+            duration: group
+                .ended_at()
+                .map(|ended_at| duration(ended_at.since(group.started_at()))),
             timeline: timeline(group).skip(hidden_entries).cloned().collect(),
             older_entries: group.dropped_timeline_entries + hidden_entries as u64,
             links: main_alert
@@ -136,24 +158,32 @@ impl Content {
     }
 }
 
-/// The subject of a mail. One that rings names what is new, or else what fires now. Others keep the subject of the episode.
+/// The subject of a mail. One that rings names what is new, or else what fires now. Others keep the
+/// subject of the episode.
 fn subject(group: &Group, notification: &Notification, news: &[&TrackedAlert]) -> String {
     match news {
-        _ if !group.open || !notification.announces() || describe::alert_count(group) == 1 => group.subject.clone(),
+        _ if !group.open || !notification.announces() || describe::alert_count(group) == 1 => {
+            group.subject.clone()
+        }
         [] => describe::subject(group),
         _ => describe::subject_of(news.to_vec()),
     }
 }
 
 /// The description of the main alert, if it can stand for the whole group.
-fn description(group: &Group, firing_alert: Option<&TrackedAlert>, shows_news: bool) -> Option<String> {
+fn description(
+    group: &Group,
+    firing_alert: Option<&TrackedAlert>,
+    shows_news: bool,
+) -> Option<String> {
     if group.stale {
         return Some(STALE.to_owned());
     }
     if let Some(text) = unknown::description(group).filter(|_| !shows_news) {
         return Some(text.to_owned());
     }
-    let alert = firing_alert.filter(|alert| group.alerts.len() == 1 || describe::summary_has_place(alert))?;
+    let alert = firing_alert
+        .filter(|alert| group.alerts.len() == 1 || describe::summary_has_place(alert))?;
     describe::description(alert).map(|text| cut(&text, MAX_SENTENCE))
 }
 
@@ -164,7 +194,8 @@ pub(super) fn action(alert: &TrackedAlert) -> Option<String> {
 
 /// The timeline, or nothing if all its entries have the same time.
 fn timeline(group: &Group) -> impl Iterator<Item = &TimelineEntry> {
-    let [first, last] = [group.timeline.first(), group.timeline.last()].map(|entry| entry.map(|entry| entry.at));
+    let [first, last] =
+        [group.timeline.first(), group.timeline.last()].map(|entry| entry.map(|entry| entry.at));
     group.timeline.iter().filter(move |_| first != last)
 }
 
@@ -174,45 +205,83 @@ fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
     if let Some(suppression) = group.suppression.filter(|_| group.open) {
         omissions.push(match suppression {
             Suppression::Silenced(until) => {
-                format!("Silenced in Alertmanager until {}", day_and_time(until, now, &policy.zone))
+                format!(
+                    "Silenced in Alertmanager until {}",
+                    day_and_time(until, now, &policy.zone)
+                )
             }
             Suppression::Inhibited => "Inhibited in Alertmanager".to_owned(),
         });
     }
     if group.truncated_alerts > 0 {
-        omissions.push(format!("{} more alerts were left out by the sender", group.truncated_alerts));
+        omissions.push(format!(
+            "{} more alerts were left out by the sender",
+            group.truncated_alerts
+        ));
     }
     if group.dropped_alerts > 0 {
-        omissions.push(format!("the router had no room for {} more alerts", group.dropped_alerts));
+        omissions.push(format!(
+            "the router had no room for {} more alerts",
+            group.dropped_alerts
+        ));
     }
     let absent = group.firing().filter(|alert| alert.absent).count();
     if absent > 0 && group.open && group.suppression.is_none() {
-        omissions.push(format!("{absent} of them were missing from the sender's last update (silenced?)"));
+        omissions.push(format!(
+            "{absent} of them were missing from the sender's last update (silenced?)"
+        ));
     }
     omissions
 }
 
-/// The value of the main alert and the labels that all alerts share. For other rule sets also the name of the alert, so that a
-/// person can look for help.
+/// The value of the main alert and the labels that all alerts share. For other rule sets also the
+/// name of the alert, so that a person can look for help.
 fn facts(group: &Group) -> Vec<(String, String)> {
-    let Some(alert) = describe::main_alert(group) else { return Vec::new() };
-    let is_shared = |name: &str, value: &str| group.alerts.iter().all(|other| other.labels.get(name) == Some(value));
+    let Some(alert) = describe::main_alert(group) else {
+        return Vec::new();
+    };
+    let is_shared = |name: &str, value: &str| {
+        group
+            .alerts
+            .iter()
+            .all(|other| other.labels.get(name) == Some(value))
+    };
     let shared = alert.labels.iter().filter(|(name, value)| {
         describe::is_informative(&alert.labels, name) && !value.is_empty() && is_shared(name, value)
     });
-    let alertname = alert.labels.get("alertname").filter(|_| !describe::summary_has_place(alert));
+    let alertname = alert
+        .labels
+        .get("alertname")
+        .filter(|_| !describe::summary_has_place(alert));
     let value = std::iter::once(("value", &*alert.value));
-    let facts = value.chain(alertname.map(|name| ("alert", name))).chain(shared);
+    let facts = value
+        .chain(alertname.map(|name| ("alert", name)))
+        .chain(shared);
     let facts = facts.map(|(name, value)| (clean(name), clean(value)));
-    let facts = facts.filter(|(name, value)| !name.is_empty() && !value.is_empty()).take(MAX_FACTS);
-    facts.map(|(name, value)| (cut(&name, 40), cut(&value, 120))).collect()
+    let facts = facts
+        .filter(|(name, value)| !name.is_empty() && !value.is_empty())
+        .take(MAX_FACTS);
+    facts
+        .map(|(name, value)| (cut(&name, 40), cut(&value, 120)))
+        .collect()
 }
 
 /// Sender, group and the id of the webhook, which `explain` accepts.
 fn footer(group: &Group, notification: &Notification) -> String {
-    let id = notification.groups.first().map_or("", |notified| &notified.group.0);
-    let parts = [clean(&group.source), id.chars().take(8).collect(), clean(&group.delivery.0)];
-    let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).map(|part| cut(&part, 60)).collect();
+    let id = notification
+        .groups
+        .first()
+        .map_or("", |notified| &notified.group.0);
+    let parts = [
+        clean(&group.source),
+        id.chars().take(8).collect(),
+        clean(&group.delivery.0),
+    ];
+    let parts: Vec<String> = parts
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .map(|part| cut(&part, 60))
+        .collect();
     parts.join(" · ")
 }
 
@@ -221,8 +290,8 @@ const MAX_NEW_ALERTS: usize = 8;
 /// The longest row of the text file, in UTF-16 units, without state and times.
 const MAX_ROW: usize = 600;
 
-/// Alerts, each as a line for people and as a row of the text file. They are stored in two strings, because a digest may contain
-/// thousands.
+/// Alerts, each as a line for people and as a row of the text file. They are stored in two strings,
+/// because a digest may contain thousands.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AlertList {
     lines: String,
@@ -233,7 +302,10 @@ pub(super) struct AlertList {
 impl AlertList {
     /// Adds alerts of one group. Each gets a line that differs from the others.
     pub(super) fn add(&mut self, alerts: &[&TrackedAlert]) {
-        let texts: Vec<String> = alerts.iter().map(|alert| describe::full_text(alert)).collect();
+        let texts: Vec<String> = alerts
+            .iter()
+            .map(|alert| describe::full_text(alert))
+            .collect();
         let lines = describe::distinct_lines(alerts, &texts, MAX_TEXT);
         for ((alert, text), line) in alerts.iter().zip(&texts).zip(lines) {
             let mark = line::alert_mark(alert);
@@ -262,24 +334,34 @@ impl AlertList {
         self.lines.lines()
     }
 
-    /// The text file: a title, and for each alert its state, severity, start, text, labels and fingerprint.
+    /// The text file: a title, and for each alert its state, severity, start, text, labels and
+    /// fingerprint.
     pub(super) fn file(&self, title: &str) -> String {
         format!("{title}\n\n{}", self.rows)
     }
 }
 
-/// All alerts of some groups. In each group firing alerts come first, and more severe ones before others.
+/// All alerts of some groups. In each group firing alerts come first, and more severe ones before
+/// others.
 pub(super) fn all_alerts(groups: &[&Group]) -> AlertList {
     let mut list = AlertList::default();
     for group in groups {
         let mut alerts: Vec<&TrackedAlert> = group.alerts.iter().collect();
-        alerts.sort_by_key(|&alert| (Reverse(alert.firing), Reverse(alert.severity), alert.started_at(), &alert.key));
+        alerts.sort_by_key(|&alert| {
+            (
+                Reverse(alert.firing),
+                Reverse(alert.severity),
+                alert.started_at(),
+                &alert.key,
+            )
+        });
         list.add(&alerts);
     }
     list
 }
 
-/// The new alerts of a short message. Empty if there is only one, because the first line of the message describes it.
+/// The new alerts of a short message. Empty if there is only one, because the first line of the
+/// message describes it.
 pub(super) fn new_alerts(group: &Group, notification: &Notification) -> AlertList {
     let keys = notification.news();
     let mut list = AlertList::default();
@@ -297,8 +379,13 @@ fn row(alert: &TrackedAlert, text: &str) -> String {
         false => alert.ending().word(),
     };
     let started = iso(alert.started_at());
-    let ended = alert.ended_at.map_or_else(String::new, |ended| format!(" until {}", iso(ended)));
-    let labels = alert.labels.iter().map(|(name, value)| format!("{}={:?}", clean(name), clean(value)));
+    let ended = alert
+        .ended_at
+        .map_or_else(String::new, |ended| format!(" until {}", iso(ended)));
+    let labels = alert
+        .labels
+        .iter()
+        .map(|(name, value)| format!("{}={:?}", clean(name), clean(value)));
     let labels = labels.collect::<Vec<_>>().join(", ");
     let severity = alert.severity.as_str();
     let fingerprint = clean(&alert.key.fingerprint);

@@ -1,4 +1,5 @@
-//! Everything about one episode of a group, as plain text for its page, and what a graph of it needs.
+//! Everything about one episode of a group, as plain text for its page, and what a graph of it
+//! needs.
 
 use std::cmp::Reverse;
 
@@ -86,33 +87,71 @@ pub struct GraphSubject {
 
 impl GraphSubject {
     fn of(alert: &TrackedAlert) -> Self {
-        let numbers = alert.annotations.get("numbers").unwrap_or_default().to_owned();
-        Self { labels: alert.labels.to_labels(), numbers }
+        let numbers = alert
+            .annotations
+            .get("numbers")
+            .unwrap_or_default()
+            .to_owned();
+        Self {
+            labels: alert.labels.to_labels(),
+            numbers,
+        }
     }
 }
 
-/// The alert whose graph belongs to a notification: the main one of a new message about one small group that fires.
+/// The alert whose graph belongs to a notification: the main one of a new message about one small
+/// group that fires.
 pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Option<GraphSubject> {
-    let [notified] = notification.groups.as_slice() else { return None };
+    let [notified] = notification.groups.as_slice() else {
+        return None;
+    };
     let is_new = notification.kind.is_new_alert() || notification.kind == Kind::Repost;
-    let group = state.groups.get(&notified.group).filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
+    let group = state
+        .groups
+        .get(&notified.group)
+        .filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
     let news = notification.news();
     let is_about_news = notification.kind != Kind::Reminder;
-    let joined = describe::most_important(group.firing().filter(|alert| is_about_news && news.contains(&alert.key)));
-    joined.or_else(|| describe::main_alert(group)).filter(|_| is_new && !notification.plain).map(GraphSubject::of)
+    let joined = describe::most_important(
+        group
+            .firing()
+            .filter(|alert| is_about_news && news.contains(&alert.key)),
+    );
+    joined
+        .or_else(|| describe::main_alert(group))
+        .filter(|_| is_new && !notification.plain)
+        .map(GraphSubject::of)
 }
 
 /// Describes a group.
 pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDetails {
     let main = describe::main_alert(group).map(|alert| &alert.key);
     let mut alerts: Vec<&TrackedAlert> = group.alerts.iter().collect();
-    alerts.sort_by_key(|&alert| (Some(&alert.key) != main, !alert.firing, Reverse(alert.severity), &alert.key));
-    let mut firing: Vec<&str> = group.firing().map(|alert| alert.key.fingerprint.as_str()).collect();
+    alerts.sort_by_key(|&alert| {
+        (
+            Some(&alert.key) != main,
+            !alert.firing,
+            Reverse(alert.severity),
+            &alert.key,
+        )
+    });
+    let mut firing: Vec<&str> = group
+        .firing()
+        .map(|alert| alert.key.fingerprint.as_str())
+        .collect();
     firing.sort_unstable();
     GroupDetails {
         episode: group.episode,
-        text: if group.open { line::open_text(group, policy, now) } else { line::closed_title(group) },
-        severity: if group.open { group.severity() } else { group.peak_severity },
+        text: if group.open {
+            line::open_text(group, policy, now)
+        } else {
+            line::closed_title(group)
+        },
+        severity: if group.open {
+            group.severity()
+        } else {
+            group.peak_severity
+        },
         since: group.started_at(),
         ended_at: (!group.open).then(|| group.ended_at().unwrap_or(group.changed_at)),
         has_recovered: !group.open && !group.stale && group.has_recovered(),
@@ -120,22 +159,42 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
         is_own: group.source == OWN_SOURCE,
         suppression: group.suppression,
         more_alerts: alerts.len().saturating_sub(MAX_ALERTS),
-        alerts: alerts.into_iter().take(MAX_ALERTS).map(|alert| alert_details(alert, policy)).collect(),
+        alerts: alerts
+            .into_iter()
+            .take(MAX_ALERTS)
+            .map(|alert| alert_details(alert, policy))
+            .collect(),
         firing_digest: hash(firing),
-        timeline: group.timeline.iter().map(|entry| (entry.at, entry.text.clone())).collect(),
+        timeline: group
+            .timeline
+            .iter()
+            .map(|entry| (entry.at, entry.text.clone()))
+            .collect(),
     }
 }
 
 fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
     AlertDetails {
-        id: hash([alert.key.fingerprint.as_str(), &alert.key.starts_at.0.to_string()]),
+        id: hash([
+            alert.key.fingerprint.as_str(),
+            &alert.key.starts_at.0.to_string(),
+        ]),
         text: describe::full_text(alert),
         is_firing: alert.firing,
         subject: GraphSubject::of(alert),
-        shown_labels: alert.labels.iter().map(|(name, value)| (clean(name), clean(value))).collect(),
+        shown_labels: alert
+            .labels
+            .iter()
+            .map(|(name, value)| (clean(name), clean(value)))
+            .collect(),
         description: describe::description(alert),
         action: describe::action(alert),
         runbook_url: links::runbook_url(alert, policy),
-        links: links::to_other_programs(alert).map(|link| Link { label: link.label, url: link.url }).collect(),
+        links: links::to_other_programs(alert)
+            .map(|link| Link {
+                label: link.label,
+                url: link.url,
+            })
+            .collect(),
     }
 }

@@ -18,7 +18,8 @@ use crate::time::Timestamp;
 /// The longest name of a target in a line, in UTF-16 units.
 const MAX_TARGET: usize = 24;
 
-/// A group in a digest. If earlier messages have named some of its alerts, the first line is only about the new ones.
+/// A group in a digest. If earlier messages have named some of its alerts, the first line is only
+/// about the new ones.
 struct Part<'a> {
     id: &'a GroupId,
     group: &'a Group,
@@ -30,23 +31,46 @@ impl<'a> Part<'a> {
     fn of(state: &'a State, notified: &NotifiedGroup) -> Option<Self> {
         let (id, group) = state.groups.get_key_value(&notified.group)?;
         let keys: BTreeSet<&AlertKey> = notified.news.iter().collect();
-        Some(Self { id, group, news: group.firing().filter(|alert| keys.contains(&alert.key)).collect() })
+        Some(Self {
+            id,
+            group,
+            news: group
+                .firing()
+                .filter(|alert| keys.contains(&alert.key))
+                .collect(),
+        })
     }
 
     fn alerts(&self) -> Vec<&'a TrackedAlert> {
-        if self.news.is_empty() { self.group.alerts.iter().collect() } else { self.news.clone() }
+        if self.news.is_empty() {
+            self.group.alerts.iter().collect()
+        } else {
+            self.news.clone()
+        }
     }
 
     fn count(&self) -> usize {
-        if self.news.is_empty() { describe::alert_count(self.group) } else { self.news.len() }
+        if self.news.is_empty() {
+            describe::alert_count(self.group)
+        } else {
+            self.news.len()
+        }
     }
 
     fn severity(&self) -> Severity {
-        self.news.iter().map(|alert| alert.severity).max().unwrap_or_else(|| self.group.severity())
+        self.news
+            .iter()
+            .map(|alert| alert.severity)
+            .max()
+            .unwrap_or_else(|| self.group.severity())
     }
 
     fn since(&self) -> Timestamp {
-        self.news.iter().map(|alert| alert.changed_at).min().unwrap_or(self.group.opened_at)
+        self.news
+            .iter()
+            .map(|alert| alert.changed_at)
+            .min()
+            .unwrap_or(self.group.opened_at)
     }
 
     fn is_unknown(&self) -> bool {
@@ -55,8 +79,11 @@ impl<'a> Part<'a> {
 
     /// The first thing to do, for a digest that names this group as its first.
     fn action(&self) -> Option<String> {
-        let alert = describe::most_important(self.news.iter().copied()).or_else(|| describe::main_alert(self.group))?;
-        content::action(alert).filter(|_| self.group.open).map(|action| format!("(first alert) {action}"))
+        let alert = describe::most_important(self.news.iter().copied())
+            .or_else(|| describe::main_alert(self.group))?;
+        content::action(alert)
+            .filter(|_| self.group.open)
+            .map(|action| format!("(first alert) {action}"))
     }
 
     fn subject(&self) -> String {
@@ -69,18 +96,38 @@ impl<'a> Part<'a> {
 }
 
 /// The content of a digest.
-pub(super) fn content(state: &State, policy: &Policy, notification: &Notification, kind: Digest) -> Content {
-    let parts = notification.groups.iter().filter_map(|notified| Part::of(state, notified));
+pub(super) fn content(
+    state: &State,
+    policy: &Policy,
+    notification: &Notification,
+    kind: Digest,
+) -> Content {
+    let parts = notification
+        .groups
+        .iter()
+        .filter_map(|notified| Part::of(state, notified));
     let mut parts: Vec<Part<'_>> = parts.collect();
     parts.sort_by_cached_key(|part| {
-        (Reverse(part.group.open), Reverse(part.severity()), part.since(), part.group.started_at())
+        (
+            Reverse(part.group.open),
+            Reverse(part.severity()),
+            part.since(),
+            part.group.started_at(),
+        )
     });
     let sorted: Vec<(&GroupId, &Group)> = parts.iter().map(|part| (part.id, part.group)).collect();
     let groups: Vec<&Group> = parts.iter().map(|part| part.group).collect();
-    let severity = parts.iter().filter(|part| part.group.open).map(Part::severity).max();
+    let severity = parts
+        .iter()
+        .filter(|part| part.group.open)
+        .map(Part::severity)
+        .max();
     let alerts = parts.iter().map(Part::count).sum();
     let (title, text) = match already_firing(state, notification, kind, &groups) {
-        Some(phrase) => (format!("{alerts} alerts {phrase}"), already_firing_line(&phrase, alerts, &parts)),
+        Some(phrase) => (
+            format!("{alerts} alerts {phrase}"),
+            already_firing_line(&phrase, alerts, &parts),
+        ),
         None => {
             let delay = line::delay(policy, notification);
             let count = match kind {
@@ -88,7 +135,10 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
                 _ => count(kind, alerts, &groups, critical_alerts(&parts)),
             };
             let first = parts.first().map(Part::subject).unwrap_or_default();
-            (title(kind, alerts, &groups), line::first_of_many(&delay, &count, &first, notification.can.attach))
+            (
+                title(kind, alerts, &groups),
+                line::first_of_many(&delay, &count, &first, notification.can.attach),
+            )
         }
     };
     let mark = mark(&parts, severity);
@@ -99,7 +149,10 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
         resolved: severity.is_none(),
         severity: severity.unwrap_or(notification.severity),
         alerts: content::all_alerts(&groups),
-        action: parts.first().filter(|_| notification.announces()).and_then(Part::action),
+        action: parts
+            .first()
+            .filter(|_| notification.announces())
+            .and_then(Part::action),
         attach_list: true,
         links: sorted
             .first()
@@ -111,35 +164,63 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
         title,
         ..Content::default()
     };
-    if kind == Digest::Infos { infos::only_new(all, &sorted, policy, notification) } else { all }
+    if kind == Digest::Infos {
+        infos::only_new(all, &sorted, policy, notification)
+    } else {
+        all
+    }
 }
 
 /// The mark of the worst group. `severity` is the highest of those that are open.
 fn mark(parts: &[Part<'_>], severity: Option<Severity>) -> &'static str {
     match severity {
-        Some(_) if parts.iter().all(|part| !part.group.open || part.is_unknown()) => UNKNOWN,
+        Some(_)
+            if parts
+                .iter()
+                .all(|part| !part.group.open || part.is_unknown()) =>
+        {
+            UNKNOWN
+        }
         Some(severity) => line::mark(severity),
         None if parts.iter().all(|part| part.group.has_recovered()) => RESOLVED,
         None => CLOSED,
     }
 }
 
-/// `already firing when the router started`, if all alerts began before the target was added. They may be so many that the digest
-/// is of the kind [`Digest::Storm`].
-fn already_firing(state: &State, notification: &Notification, kind: Digest, groups: &[&Group]) -> Option<String> {
+/// `already firing when the router started`, if all alerts began before the target was added. They
+/// may be so many that the digest is of the kind [`Digest::Storm`].
+fn already_firing(
+    state: &State,
+    notification: &Notification,
+    kind: Digest,
+    groups: &[&Group],
+) -> Option<String> {
     let target = &notification.attempt.target;
     let added_at = state.target_states.get(target)?.added_at;
-    let unsent: usize = notification.groups.iter().map(|notified| notified.alerts.len()).sum();
+    let unsent: usize = notification
+        .groups
+        .iter()
+        .map(|notified| notified.alerts.len())
+        .sum();
     let is_first = unsent == groups.iter().map(|group| group.alerts.len()).sum::<usize>();
-    let all_before = kind == Digest::Storm && is_first && groups.iter().all(|group| group.started_at() < added_at);
-    (all_before || kind == Digest::AlreadyFiring)
-        .then(|| format!("already firing when {}", cause(state.first_event_at, added_at, &target.0)))
+    let all_before = kind == Digest::Storm
+        && is_first
+        && groups.iter().all(|group| group.started_at() < added_at);
+    (all_before || kind == Digest::AlreadyFiring).then(|| {
+        format!(
+            "already firing when {}",
+            cause(state.first_event_at, added_at, &target.0)
+        )
+    })
 }
 
-/// Why the target is new: the router started for the first time, or the target was added to its configuration.
+/// Why the target is new: the router started for the first time, or the target was added to its
+/// configuration.
 fn cause(started_at: Option<Timestamp>, added_at: Timestamp, target: &str) -> String {
     match started_at {
-        Some(started_at) if added_at > started_at => format!("{} was added", cut(&clean(target), MAX_TARGET)),
+        Some(started_at) if added_at > started_at => {
+            format!("{} was added", cut(&clean(target), MAX_TARGET))
+        }
         _ => "the router started".to_owned(),
     }
 }
@@ -149,7 +230,9 @@ fn title(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
     let are_unknown = groups.iter().all(|group| group.unknown_since().is_some());
     let groups = groups.len();
     match kind {
-        Digest::Resolved if !have_recovered => format!("{alerts} alerts are closed, not all were seen healthy"),
+        Digest::Resolved if !have_recovered => {
+            format!("{alerts} alerts are closed, not all were seen healthy")
+        }
         Digest::Changes if are_unknown => format!("no data about {alerts} alerts"),
         Digest::Storm | Digest::AlreadyFiring => format!("{alerts} alerts in {groups} groups"),
         Digest::Resolved => format!("{alerts} alerts in {groups} groups are over"),
@@ -165,26 +248,40 @@ fn already_firing_line(phrase: &str, alerts: usize, parts: &[Part<'_>]) -> Strin
         0 => String::new(),
         critical => format!(", {critical} critical"),
     };
-    let first = parts.first().map(|part| part.group.subject.as_str()).unwrap_or_default();
+    let first = parts
+        .first()
+        .map(|part| part.group.subject.as_str())
+        .unwrap_or_default();
     format!("{phrase}: {alerts} alerts{critical}. First: {first}")
 }
 
 /// `3 alerts since 23:10, 1 is over`.
 fn held(alerts: usize, parts: &[Part<'_>], now: Timestamp, policy: &Policy) -> String {
     let since = parts.iter().map(Part::since).min().unwrap_or(now);
-    let over = match parts.iter().flat_map(Part::alerts).filter(|alert| !alert.firing).count() {
+    let over = match parts
+        .iter()
+        .flat_map(Part::alerts)
+        .filter(|alert| !alert.firing)
+        .count()
+    {
         0 => String::new(),
         1 => ", 1 is over".to_owned(),
         over => format!(", {over} are over"),
     };
-    format!("{alerts} alerts since {}{over}", time_of_day(since, &policy.zone))
+    format!(
+        "{alerts} alerts since {}{over}",
+        time_of_day(since, &policy.zone)
+    )
 }
 
 /// `137 alerts in 2 min, 12 critical`.
 fn count(kind: Digest, alerts: usize, groups: &[&Group], critical: usize) -> String {
     match kind {
         Digest::Storm | Digest::AlreadyFiring => {
-            format!("{alerts} alerts in {}, {critical} critical", opening_time(groups))
+            format!(
+                "{alerts} alerts in {}, {critical} critical",
+                opening_time(groups)
+            )
         }
         Digest::Changes => format!("{}, {critical} critical", title(kind, alerts, groups)),
         Digest::Resolved | Digest::Infos | Digest::Held => title(kind, alerts, groups),
@@ -192,19 +289,34 @@ fn count(kind: Digest, alerts: usize, groups: &[&Group], critical: usize) -> Str
 }
 
 fn critical_alerts(parts: &[Part<'_>]) -> usize {
-    parts.iter().flat_map(Part::alerts).filter(|alert| alert.firing && alert.severity == Severity::Critical).count()
+    parts
+        .iter()
+        .flat_map(Part::alerts)
+        .filter(|alert| alert.firing && alert.severity == Severity::Critical)
+        .count()
 }
 
 /// The time between the newest alerts of the first and the last group, at least a minute.
 fn opening_time(groups: &[&Group]) -> String {
-    let newest = || groups.iter().filter_map(|group| group.firing().map(|alert| alert.changed_at).max());
-    let (first, last) = (newest().min().unwrap_or_default(), newest().max().unwrap_or_default());
+    let newest = || {
+        groups
+            .iter()
+            .filter_map(|group| group.firing().map(|alert| alert.changed_at).max())
+    };
+    let (first, last) = (
+        newest().min().unwrap_or_default(),
+        newest().max().unwrap_or_default(),
+    );
     duration(last.since(first).max(Duration::from_secs(60)))
 }
 
 fn omissions(groups: &[&Group]) -> Vec<String> {
-    let count: u64 = groups.iter().map(|group| group.truncated_alerts + group.dropped_alerts).sum();
-    let sentence = (count > 0).then(|| format!("{count} more alerts were left out by the sender or found no room"));
+    let count: u64 = groups
+        .iter()
+        .map(|group| group.truncated_alerts + group.dropped_alerts)
+        .sum();
+    let sentence = (count > 0)
+        .then(|| format!("{count} more alerts were left out by the sender or found no room"));
     sentence.into_iter().collect()
 }
 

@@ -1,8 +1,9 @@
-//! Renders the content as a Discord message. Its text (`content` in Discord's API) is the only part that a push notification
-//! shows; an embed contains the rest.
+//! Renders the content as a Discord message. Its text (`content` in Discord's API) is the only part
+//! that a push notification shows; an embed contains the rest.
 //!
-//! Limits: discord-api-docs, "Message Object" and "Embed Limits". Lengths are counted in UTF-16 units, which are never
-//! fewer than characters, after escaping. The limits of the parts add up to less than the 6000 of a whole embed.
+//! Limits: discord-api-docs, "Message Object" and "Embed Limits". Lengths are counted in UTF-16
+//! units, which are never fewer than characters, after escaping. The limits of the parts add up to
+//! less than the 6000 of a whole embed.
 
 use super::content::{AlertList, Content};
 use super::line::MAX_LINE;
@@ -13,7 +14,8 @@ use crate::policy::{Mentions, Policy, Severity};
 use crate::text::{cut, units};
 use crate::time::Timestamp;
 
-/// Limits of the parts; `title + description + fields + footer` ≤ 256 + 3400 + 7·(60 + 240) + 200 < 6000.
+/// Limits of the parts; `title + description + fields + footer` ≤ 256 + 3400 + 7·(60 + 240) + 200 <
+/// 6000.
 const MAX_TITLE: usize = 256;
 const MAX_DESCRIPTION: usize = 3400;
 const MAX_FIELD_NAME: usize = 60;
@@ -25,21 +27,36 @@ const MAX_TIMELINE: usize = 900;
 const MAX_TEXT: usize = 2000;
 /// The longest list of alerts in the text.
 const MAX_TEXT_LIST: usize = 1700;
-/// Bytes of an attachment. Discord takes 10 MiB; postfix takes mails of 10,240,000 bytes by default, and base64 adds 37 %.
+/// Bytes of an attachment. Discord takes 10 MiB; postfix takes mails of 10,240,000 bytes by
+/// default, and base64 adds 37 %.
 const MAX_FILE: usize = 7 << 20;
 /// The most roles, and the most users, that one message mentions.
 const MAX_MENTIONS: usize = 20;
 
 /// Renders the message.
-pub(super) fn render(content: &Content, mentions: Mentions, notification: &Notification) -> DiscordMessage {
+pub(super) fn render(
+    content: &Content,
+    mentions: Mentions,
+    notification: &Notification,
+) -> DiscordMessage {
     let has_embed = shows_all(notification) && !notification.plain;
     let text = text(content, notification, &mentions, has_embed);
     if !has_embed {
         let silent = is_silent(content, notification) || content.resolved;
         // The links of the main message may have expired, and it is far up in the channel.
         let is_reminder = notification.kind == Kind::Reminder && !notification.plain;
-        let links = if is_reminder { buttons(&content.links) } else { Vec::new() };
-        return DiscordMessage { content: text, links, mentions, silent, ..DiscordMessage::default() };
+        let links = if is_reminder {
+            buttons(&content.links)
+        } else {
+            Vec::new()
+        };
+        return DiscordMessage {
+            content: text,
+            links,
+            mentions,
+            silent,
+            ..DiscordMessage::default()
+        };
     }
     let (description, is_complete) = description(content);
     DiscordMessage {
@@ -54,7 +71,10 @@ pub(super) fn render(content: &Content, mentions: Mentions, notification: &Notif
 
 /// Whether the message shows everything about its groups, and not only what is new.
 pub(super) fn shows_all(notification: &Notification) -> bool {
-    let has_unsent = notification.groups.iter().any(|notified| !notified.alerts.is_empty());
+    let has_unsent = notification
+        .groups
+        .iter()
+        .any(|notified| !notified.alerts.is_empty());
     notification.main_message
         || matches!(notification.kind, Kind::Digest(_))
         || (notification.kind == Kind::Resolved && has_unsent)
@@ -84,30 +104,55 @@ pub(super) fn mentions(policy: &Policy, notification: &Notification) -> Mentions
     mentions
 }
 
-/// The text of the message. Without an embed it also contains new alerts, the action and a link to the main message.
-fn text(content: &Content, notification: &Notification, mentions: &Mentions, has_embed: bool) -> String {
+/// The text of the message. Without an embed it also contains new alerts, the action and a link to
+/// the main message.
+fn text(
+    content: &Content,
+    notification: &Notification,
+    mentions: &Mentions,
+    has_embed: bool,
+) -> String {
     let mut lines = vec![escape_and_cut(&content.line, MAX_LINE, escape::discord)];
     if !has_embed {
         lines.extend(alert_lines(&content.new_alerts, MAX_TEXT_LIST / 2).0);
-        let action = content.action.as_ref().filter(|_| notification.kind != Kind::Resolved);
+        let action = content
+            .action
+            .as_ref()
+            .filter(|_| notification.kind != Kind::Resolved);
         lines.extend(action.map(|action| format!("**Do:** {}", sentence(action))));
-        lines.extend(content.main_message_link.iter().filter(|_| notification.edits.is_none()).cloned());
+        lines.extend(
+            content
+                .main_message_link
+                .iter()
+                .filter(|_| notification.edits.is_none())
+                .cloned(),
+        );
     }
     lines.extend(content.note.iter().map(|note| escape::discord(note)));
     let roles = mentions.roles.iter().map(|id| format!("<@&{id}>"));
-    let mentioned: Vec<String> = roles.chain(mentions.users.iter().map(|id| format!("<@{id}>"))).collect();
+    let mentioned: Vec<String> = roles
+        .chain(mentions.users.iter().map(|id| format!("<@{id}>")))
+        .collect();
     lines.extend((!mentioned.is_empty()).then(|| mentioned.join(" ")));
     if notification.plain {
         let used = |lines: &[String]| lines.iter().map(|line| units(line) + 1).sum::<usize>();
         let room = MAX_TEXT_LIST.saturating_sub(used(&lines));
-        lines.extend(content.omissions.iter().map(|text| escape_and_cut(text, room / 3, escape::discord)));
+        lines.extend(
+            content
+                .omissions
+                .iter()
+                .map(|text| escape_and_cut(text, room / 3, escape::discord)),
+        );
         let used = used(&lines);
         lines.extend(alert_lines(&content.alerts, MAX_TEXT_LIST.saturating_sub(used)).0);
     }
     let text = lines.join("\n");
     match content.hint {
-        // Small print. The router replaces this line to confirm a reaction, so there must be room for a longer one.
-        Some(hint) if !has_embed && units(&text) + 2 * units(hint) < MAX_TEXT => format!("{text}\n-# {hint}"),
+        // Small print. The router replaces this line to confirm a reaction, so there must be room
+        // for a longer one.
+        Some(hint) if !has_embed && units(&text) + 2 * units(hint) < MAX_TEXT => {
+            format!("{text}\n-# {hint}")
+        }
         _ => text,
     }
 }
@@ -120,7 +165,10 @@ pub(super) fn embed(content: &Content, description: String) -> Embed {
         color: color(content),
         fields: fields(content),
         // Discord does not parse markup in a footer, so it needs no escapes.
-        footer: cut(&footer.into_iter().flatten().collect::<Vec<_>>().join(" · "), MAX_FOOTER),
+        footer: cut(
+            &footer.into_iter().flatten().collect::<Vec<_>>().join(" · "),
+            MAX_FOOTER,
+        ),
         timestamp: content.since,
     }
 }
@@ -139,14 +187,32 @@ const fn color(content: &Content) -> u32 {
 fn description(content: &Content) -> (String, bool) {
     let mut parts: Vec<String> = Vec::new();
     parts.extend(content.description.as_ref().map(|text| sentence(text)));
-    parts.extend(content.action.as_ref().map(|action| format!("**Do:** {}", sentence(action))));
+    parts.extend(
+        content
+            .action
+            .as_ref()
+            .map(|action| format!("**Do:** {}", sentence(action))),
+    );
     let timeline = timeline(content);
-    let omissions = content.omissions.iter().map(|text| escape::discord(text)).collect::<Vec<_>>().join("\n");
+    let omissions = content
+        .omissions
+        .iter()
+        .map(|text| escape::discord(text))
+        .collect::<Vec<_>>()
+        .join("\n");
     let hint = content.hint.unwrap_or_default().to_owned();
-    let used: usize = parts.iter().chain([&timeline, &omissions, &hint]).map(|part| units(part) + 2).sum();
-    let (mut alerts, is_complete) = alert_lines(&content.alerts, MAX_DESCRIPTION.saturating_sub(used + 40));
+    let used: usize = parts
+        .iter()
+        .chain([&timeline, &omissions, &hint])
+        .map(|part| units(part) + 2)
+        .sum();
+    let (mut alerts, is_complete) =
+        alert_lines(&content.alerts, MAX_DESCRIPTION.saturating_sub(used + 40));
     if !is_complete {
-        alerts.push(format!("… and {} more, all in the file", content.alerts.len() - alerts.len()));
+        alerts.push(format!(
+            "… and {} more, all in the file",
+            content.alerts.len() - alerts.len()
+        ));
     }
     parts.extend([alerts.join("\n"), omissions, timeline, hint]);
     parts.retain(|part| !part.is_empty());
@@ -177,8 +243,17 @@ fn timeline(content: &Content) -> String {
         return String::new();
     }
     let older = (content.older_entries > 0).then(|| format!("{} older", content.older_entries));
-    let entry = |at: Timestamp, text| format!("<t:{}:t> {}", at.secs(), escape_and_cut(text, 70, escape::discord));
-    let entries = content.timeline.iter().map(|shown| entry(shown.at, &shown.text));
+    let entry = |at: Timestamp, text| {
+        format!(
+            "<t:{}:t> {}",
+            at.secs(),
+            escape_and_cut(text, 70, escape::discord)
+        )
+    };
+    let entries = content
+        .timeline
+        .iter()
+        .map(|shown| entry(shown.at, &shown.text));
     let mut entries: Vec<String> = older.into_iter().chain(entries).collect();
     while entries.iter().map(|entry| units(entry) + 3).sum::<usize>() > MAX_TIMELINE {
         entries.remove(0);
@@ -187,31 +262,57 @@ fn timeline(content: &Content) -> String {
 }
 
 fn fields(content: &Content) -> Vec<Field> {
-    let field = |name: &str, value: String| Field { name: name.to_owned(), value, inline: true };
+    let field = |name: &str, value: String| Field {
+        name: name.to_owned(),
+        value,
+        inline: true,
+    };
     let mut fields = Vec::new();
-    fields.extend(content.since.map(|since| field("Since", format!("<t:{}:R>", since.secs()))));
-    fields.extend(content.duration.as_ref().map(|duration| field("Lasted", duration.clone())));
+    fields.extend(
+        content
+            .since
+            .map(|since| field("Since", format!("<t:{}:R>", since.secs()))),
+    );
+    fields.extend(
+        content
+            .duration
+            .as_ref()
+            .map(|duration| field("Lasted", duration.clone())),
+    );
     fields.extend(content.facts.iter().map(|(name, value)| {
         let name = escape_and_cut(name, MAX_FIELD_NAME, escape::discord);
-        field(&name, escape_and_cut(value, MAX_FIELD_VALUE, escape::discord))
+        field(
+            &name,
+            escape_and_cut(value, MAX_FIELD_VALUE, escape::discord),
+        )
     }));
     fields
 }
 
-/// One row of link buttons. Discord accepts only URLs whose host contains a dot; the mail contains the others.
+/// One row of link buttons. Discord accepts only URLs whose host contains a dot; the mail contains
+/// the others.
 fn buttons(links: &[links::Link]) -> Vec<Link> {
     let accepted = links.iter().filter(|link| link.host_has_dot).take(5);
-    accepted.map(|link| Link { label: link.label.clone(), url: link.url.clone() }).collect()
+    accepted
+        .map(|link| Link {
+            label: link.label.clone(),
+            url: link.url.clone(),
+        })
+        .collect()
 }
 
 /// The list of all alerts as a file. Mails use it, too.
 pub(super) fn attachment(content: &Content) -> Attachment {
     let mut text = content.alerts.file(&content.title);
     text.truncate(text.floor_char_boundary(MAX_FILE));
-    Attachment { name: "alerts.txt".to_owned(), text }
+    Attachment {
+        name: "alerts.txt".to_owned(),
+        text,
+    }
 }
 
-/// Escapes a text so that the result has at most `room` units. It is cut before it is escaped, so that no escape is cut in half.
+/// Escapes a text so that the result has at most `room` units. It is cut before it is escaped, so
+/// that no escape is cut in half.
 pub(super) fn escape_and_cut(text: &str, room: usize, escape: fn(&str) -> String) -> String {
     let mut length = room;
     loop {

@@ -1,7 +1,8 @@
 //! Escapes text for Discord. Attackers may control it, for example the name of a pod or device.
 //!
-//! Everything is escaped that would mention, link or format, with as few characters as possible, because a push
-//! notification shows them. Harmless text such as `snake_case` and `a < b` is not changed.
+//! Everything is escaped that would mention, link or format, with as few characters as possible,
+//! because a push notification shows them. Harmless text such as `snake_case` and `a < b` is not
+//! changed.
 
 /// Escapes text for Discord, so that it contains no mention, link, emoji, time stamp or formatting.
 pub(super) fn discord(text: &str) -> String {
@@ -11,14 +12,28 @@ pub(super) fn discord(text: &str) -> String {
         push(&mut safe, &chars, at, *char);
     }
     // Discord refuses an empty field.
-    if safe.trim().is_empty() && !text.trim().is_empty() { "…".to_owned() } else { safe }
+    if safe.trim().is_empty() && !text.trim().is_empty() {
+        "…".to_owned()
+    } else {
+        safe
+    }
 }
 
-/// Removes what a chat service turns into a link or a mention without any markup: the schemes of URLs, and the `@` before a name.
+/// Removes what a chat service turns into a link or a mention without any markup: the schemes of
+/// URLs, and the `@` before a name.
 pub(super) fn chat(text: &str) -> String {
     let chars: Vec<char> = without_schemes(text).chars().collect();
-    let is_word = |at: Option<usize>| at.and_then(|at| chars.get(at)).is_some_and(char::is_ascii_alphanumeric);
-    let safe = |(at, char): (usize, &char)| if *char == '@' && !is_word(at.checked_sub(1)) { '＠' } else { *char };
+    let is_word = |at: Option<usize>| {
+        at.and_then(|at| chars.get(at))
+            .is_some_and(char::is_ascii_alphanumeric)
+    };
+    let safe = |(at, char): (usize, &char)| {
+        if *char == '@' && !is_word(at.checked_sub(1)) {
+            '＠'
+        } else {
+            *char
+        }
+    };
     chars.iter().enumerate().map(safe).collect()
 }
 
@@ -39,14 +54,17 @@ fn without_schemes(text: &str) -> String {
 fn push(safe: &mut String, chars: &[char], at: usize, char: char) {
     let next = chars.get(at + 1).copied();
     let before = at.checked_sub(1).and_then(|at| chars.get(at)).copied();
-    let inside_word = before.is_some_and(char::is_alphanumeric) && next.is_some_and(char::is_alphanumeric);
+    let inside_word =
+        before.is_some_and(char::is_alphanumeric) && next.is_some_and(char::is_alphanumeric);
     match char {
         '\\' | '*' | '`' => safe.extend(['\\', char]),
         '_' if !inside_word => safe.extend(['\\', '_']),
         '~' | '|' if before == Some(char) || next == Some(char) => safe.extend(['\\', char]),
         '#' | '-' | '>' | '+' if at == 0 => safe.extend(['\\', char]),
         ']' if next == Some('(') => safe.push_str("\\]"),
-        '<' if next.is_some_and(|next| !next.is_whitespace() && !next.is_ascii_digit() && next != '=') => {
+        '<' if next
+            .is_some_and(|next| !next.is_whitespace() && !next.is_ascii_digit() && next != '=') =>
+        {
             safe.push('‹')
         }
         '@' if mentions_all(&chars[at + 1..]) => safe.push('＠'),
@@ -59,33 +77,49 @@ fn push(safe: &mut String, chars: &[char], at: usize, char: char) {
 /// Whether `everyone` or `here` follows.
 fn mentions_all(rest: &[char]) -> bool {
     ["everyone", "here"].iter().any(|word| {
-        word.chars()
-            .enumerate()
-            .all(|(at, wanted)| rest.get(at).is_some_and(|char| char.to_ascii_lowercase() == wanted))
+        word.chars().enumerate().all(|(at, wanted)| {
+            rest.get(at)
+                .is_some_and(|char| char.to_ascii_lowercase() == wanted)
+        })
     })
 }
 
 /// Whether a name such as `smile:` follows, but not the minutes of `14:02:05`.
 fn is_emoji(rest: &[char]) -> bool {
-    let name: Vec<char> =
-        rest.iter().copied().take_while(|char| char.is_ascii_alphanumeric() || "_+-~".contains(*char)).collect();
+    let name: Vec<char> = rest
+        .iter()
+        .copied()
+        .take_while(|char| char.is_ascii_alphanumeric() || "_+-~".contains(*char))
+        .collect();
     let named = name.len() > 2 || name.iter().any(|char| !char.is_ascii_digit());
     !name.is_empty() && named && rest.get(name.len()) == Some(&':')
 }
 
-/// Whether this is the dot of an address such as `discord.gg/…`, which becomes an invitation even without a scheme.
+/// Whether this is the dot of an address such as `discord.gg/…`, which becomes an invitation even
+/// without a scheme.
 fn is_invitation(before: &[char], after: &[char]) -> bool {
     let starts = |word: &str| {
-        word.chars()
-            .enumerate()
-            .all(|(at, wanted)| after.get(at).is_some_and(|char| char.to_ascii_lowercase() == wanted))
+        word.chars().enumerate().all(|(at, wanted)| {
+            after
+                .get(at)
+                .is_some_and(|char| char.to_ascii_lowercase() == wanted)
+        })
     };
-    let host: String = before.iter().rev().take(7).rev().map(char::to_ascii_lowercase).collect();
+    let host: String = before
+        .iter()
+        .rev()
+        .take(7)
+        .rev()
+        .map(char::to_ascii_lowercase)
+        .collect();
     (host == "discord" || host.ends_with("cordapp"))
-        && ["gg/", "com/", "gift/", "new/", "me/"].iter().any(|end| starts(end))
+        && ["gg/", "com/", "gift/", "new/", "me/"]
+            .iter()
+            .any(|end| starts(end))
 }
 
-/// The same for sentences with commands in backticks, which stay code spans, so that they can be copied.
+/// The same for sentences with commands in backticks, which stay code spans, so that they can be
+/// copied.
 pub(super) fn discord_with_code(text: &str) -> String {
     let mut parts = text.split('`').peekable();
     let mut safe = discord(parts.next().unwrap_or_default());
@@ -105,14 +139,23 @@ pub(super) fn discord_with_code(text: &str) -> String {
 fn middle(text: &str) -> String {
     let escaped = discord(text);
     let special = text.starts_with(['#', '-', '>', '+']);
-    escaped.strip_prefix('\\').filter(|_| special).map_or(escaped.clone(), str::to_owned)
+    escaped
+        .strip_prefix('\\')
+        .filter(|_| special)
+        .map_or(escaped.clone(), str::to_owned)
 }
 
 /// The text of a code span. Discord formats nothing in it, but could mention somebody.
 fn code(text: &str) -> String {
     let broken = text.replace("<@", "‹@").replace("<#", "‹#");
     let chars: Vec<char> = broken.chars().collect();
-    let whole = |(at, char): (usize, &char)| if *char == '@' && mentions_all(&chars[at + 1..]) { '＠' } else { *char };
+    let whole = |(at, char): (usize, &char)| {
+        if *char == '@' && mentions_all(&chars[at + 1..]) {
+            '＠'
+        } else {
+            *char
+        }
+    };
     chars.iter().enumerate().map(whole).collect()
 }
 
@@ -129,10 +172,19 @@ mod tests {
                 "‹@123> ‹@&45> ‹#6> ‹\\:x:7> ‹a\\:x:8> ‹t:9:R> ‹/run:1>",
             ),
             ("[click](https://evil.example)", "[click\\](evil.example)"),
-            ("see https://a.example/x?y=1, ssh://odin:22", "see a.example/x?y=1, odin:22"),
+            (
+                "see https://a.example/x?y=1, ssh://odin:22",
+                "see a.example/x?y=1, odin:22",
+            ),
             ("http://", "…"),
-            ("hthttps://tps://a.example @x://everyone a:b:////c", "a.example ＠everyone c"),
-            ("**b** _i_ __u__ ~~s~~ `c` ||p||", r"\*\*b\*\* \_i\_ \_\_u\_\_ \~\~s\~\~ \`c\` \|\|p\|\|"),
+            (
+                "hthttps://tps://a.example @x://everyone a:b:////c",
+                "a.example ＠everyone c",
+            ),
+            (
+                "**b** _i_ __u__ ~~s~~ `c` ||p||",
+                r"\*\*b\*\* \_i\_ \_\_u\_\_ \~\~s\~\~ \`c\` \|\|p\|\|",
+            ),
             ("# big", "\\# big"),
             (":smile: :100:", "\\:smile: \\:100:"),
             (
@@ -147,8 +199,10 @@ mod tests {
 
     #[test]
     fn harmless_text_is_not_changed() {
-        for text in ["odin: pool tank_0 at 14:02:05, 3 < 5 <= 7, ~5 min, a|b, x#1, user@example.com, [sda]", "größe 鯨"]
-        {
+        for text in [
+            "odin: pool tank_0 at 14:02:05, 3 < 5 <= 7, ~5 min, a|b, x#1, user@example.com, [sda]",
+            "größe 鯨",
+        ] {
             assert_eq!(discord(text), text);
         }
     }

@@ -1,5 +1,5 @@
-//! The first line of a message, which a phone shows on its lock screen: a mark, perhaps why the message is late, the place, and
-//! what is wrong there.
+//! The first line of a message, which a phone shows on its lock screen: a mark, perhaps why the
+//! message is late, the place, and what is wrong there.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -19,7 +19,8 @@ use crate::time::Timestamp;
 pub(super) const MAX_LINE: usize = 110;
 /// The longest reason of a delay in the line.
 const MAX_REASON: usize = 32;
-/// A clock before 2020 was never set (a Raspberry Pi has no battery for it), so delays cannot be computed from it.
+/// A clock before 2020 was never set (a Raspberry Pi has no battery for it), so delays cannot be
+/// computed from it.
 const CLOCK_SET: Timestamp = Timestamp::from_secs(1_577_836_800);
 
 /// The mark of a severity.
@@ -47,7 +48,12 @@ const TEST: &str = "🧪";
 const TEST_LABEL: &str = "gjallarhorn_test";
 
 fn is_test(group: &Group) -> bool {
-    group.alerts.iter().any(|alert| alert.labels.get(TEST_LABEL).is_some_and(|value| !value.is_empty()))
+    group.alerts.iter().any(|alert| {
+        alert
+            .labels
+            .get(TEST_LABEL)
+            .is_some_and(|value| !value.is_empty())
+    })
 }
 
 /// The mark of a group.
@@ -91,15 +97,25 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
     let delay = delay(policy, notification);
     let news = new_alerts(group, notification);
     if is_about_news(group, notification, &news) {
-        let mark = if is_test(group) { TEST } else { mark(notification.severity) };
+        let mark = if is_test(group) {
+            TEST
+        } else {
+            mark(notification.severity)
+        };
         return with_mark(mark, &naming(before(delay, group, &news, now), news));
     }
     let text = match notification.kind {
         _ if group.stale => stale(group, now),
-        Kind::Reminder if group.open && !news.is_empty() => reminder_with_news(group, news, policy, now),
+        Kind::Reminder if group.open && !news.is_empty() => {
+            reminder_with_news(group, news, policy, now)
+        }
         kind if group.unknown_since().is_some() => {
             let since = group.unknown_since().unwrap_or(now);
-            let text = if news.is_empty() { describe::group_text(group) } else { describe::alerts_text(news) };
+            let text = if news.is_empty() {
+                describe::group_text(group)
+            } else {
+                describe::alerts_text(news)
+            };
             unknown::no_data(&text, since, now, &policy.zone, kind == Kind::Reminder)
         }
         _ if group.is_notice() && group.open => describe::group_text(group),
@@ -113,16 +129,26 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
         Kind::Edit | Kind::Repost if !group.flapping => describe::group_text(group),
         _ => {
             let alerts: Vec<&TrackedAlert> = group.firing().collect();
-            naming(before(delay, group, &alerts, now), describe::relevant_alerts(group))
+            naming(
+                before(delay, group, &alerts, now),
+                describe::relevant_alerts(group),
+            )
         }
     };
     with_mark(group_mark(group), &text)
 }
 
 /// Whether a message is about its new alerts, and not about the whole group.
-pub(super) fn is_about_news(group: &Group, notification: &Notification, news: &[&TrackedAlert]) -> bool {
+pub(super) fn is_about_news(
+    group: &Group,
+    notification: &Notification,
+    news: &[&TrackedAlert],
+) -> bool {
     let is_known = |alert: &&TrackedAlert| !alert.is_unknown() || group.unknown_since().is_none();
-    group.open && !group.is_notice() && notification.kind != Kind::Reminder && news.iter().any(is_known)
+    group.open
+        && !group.is_notice()
+        && notification.kind != Kind::Reminder
+        && news.iter().any(is_known)
 }
 
 /// The beginning of a line, followed by alerts in the room that it leaves.
@@ -136,17 +162,31 @@ fn still_after(group: &Group, now: Timestamp) -> String {
 }
 
 /// `still after 4 h: odin: pool tank DEGRADED. New: odin: pool usb lost a disk`.
-fn reminder_with_news(group: &Group, news: Vec<&TrackedAlert>, policy: &Policy, now: Timestamp) -> String {
+fn reminder_with_news(
+    group: &Group,
+    news: Vec<&TrackedAlert>,
+    policy: &Policy,
+    now: Timestamp,
+) -> String {
     let new: BTreeSet<&AlertKey> = news.iter().map(|alert| &alert.key).collect();
     let mut old = describe::relevant_alerts(group);
     old.retain(|alert| !new.contains(&alert.key));
     if old.is_empty() {
         return describe::alerts_text(news);
     }
-    let ending = format!(". New: {}", describe::headline(news, describe::MAX_TEXT / 2));
+    let ending = format!(
+        ". New: {}",
+        describe::headline(news, describe::MAX_TEXT / 2)
+    );
     let room = describe::MAX_TEXT.saturating_sub(units(&ending));
     let text = match group.unknown_since() {
-        Some(since) => unknown::no_data(&describe::headline(old, room), since, now, &policy.zone, true),
+        Some(since) => unknown::no_data(
+            &describe::headline(old, room),
+            since,
+            now,
+            &policy.zone,
+            true,
+        ),
         None => still_after(group, now) + &describe::headline(old, room),
     };
     cut(&text, room) + &ending
@@ -168,58 +208,102 @@ pub(super) fn delay(policy: &Policy, notification: &Notification) -> String {
 
 /// ` (Discord 503)`, or nothing if no attempt failed.
 fn delay_reason(notification: &Notification) -> String {
-    let reason = notification.held_up.as_ref().map(|reason| cut(&clean(reason), MAX_REASON));
+    let reason = notification
+        .held_up
+        .as_ref()
+        .map(|reason| cut(&clean(reason), MAX_REASON));
     reason.map_or_else(String::new, |reason| format!(" ({reason})"))
 }
 
 /// The alerts of a notification that are new beside those of earlier messages.
-pub(super) fn new_alerts<'a>(group: &'a Group, notification: &Notification) -> Vec<&'a TrackedAlert> {
+pub(super) fn new_alerts<'a>(
+    group: &'a Group,
+    notification: &Notification,
+) -> Vec<&'a TrackedAlert> {
     let keys = notification.news();
-    group.firing().filter(|alert| keys.contains(&alert.key)).collect()
+    group
+        .firing()
+        .filter(|alert| keys.contains(&alert.key))
+        .collect()
 }
 
-/// Why the message is late, or else how often the alerts have fired. Both together would leave no room for the alert.
+/// Why the message is late, or else how often the alerts have fired. Both together would leave no
+/// room for the alert.
 fn before(delay: String, group: &Group, alerts: &[&TrackedAlert], now: Timestamp) -> String {
-    if delay.is_empty() { repeats(group, alerts, now) } else { delay }
+    if delay.is_empty() {
+        repeats(group, alerts, now)
+    } else {
+        delay
+    }
 }
 
-/// `again: `, `again (3rd time in 5 h): ` or `flapping (4 times in 12 min): ` if all of these alerts have fired before.
+/// `again: `, `again (3rd time in 5 h): ` or `flapping (4 times in 12 min): ` if all of these
+/// alerts have fired before.
 fn repeats(group: &Group, alerts: &[&TrackedAlert], now: Timestamp) -> String {
     let history = group.history_by_alert();
-    let repeats = alerts.iter().map(|alert| history.repeats(&alert.key.fingerprint));
+    let repeats = alerts
+        .iter()
+        .map(|alert| history.repeats(&alert.key.fingerprint));
     match repeats.min_by_key(|repeats| repeats.count) {
         None | Some(Repeats { count: 0 | 1, .. }) => String::new(),
         Some(repeats) if group.flapping => format!("{}: ", flapping(repeats, now)),
         Some(Repeats { count: 2, .. }) => "again: ".to_owned(),
-        Some(Repeats { count, first_received_at }) => {
-            format!("again ({} time in {}): ", ordinal(count), duration(now.since(first_received_at)))
+        Some(Repeats {
+            count,
+            first_received_at,
+        }) => {
+            format!(
+                "again ({} time in {}): ",
+                ordinal(count),
+                duration(now.since(first_received_at))
+            )
         }
     }
 }
 
 /// `flapping (4 times in 12 min)`.
 fn flapping(repeats: Repeats, now: Timestamp) -> String {
-    format!("flapping ({} times in {})", repeats.count, duration(now.since(repeats.first_received_at)))
+    format!(
+        "flapping ({} times in {})",
+        repeats.count,
+        duration(now.since(repeats.first_received_at))
+    )
 }
 
 /// `odin: no news for 6 days about "pool tank DEGRADED". Alertmanager may have lost it`.
 fn stale(group: &Group, now: Timestamp) -> String {
     let subject = describe::subject(group);
-    let (place, what) = subject.split_once(": ").map_or(("", subject.as_str()), |(place, what)| (place, what));
-    let place = if place.is_empty() { String::new() } else { format!("{place}: ") };
-    let before = format!("{place}no news for {} about \"", duration(now.since(group.last_webhook_at)));
+    let (place, what) = subject
+        .split_once(": ")
+        .map_or(("", subject.as_str()), |(place, what)| (place, what));
+    let place = if place.is_empty() {
+        String::new()
+    } else {
+        format!("{place}: ")
+    };
+    let before = format!(
+        "{place}no news for {} about \"",
+        duration(now.since(group.last_webhook_at))
+    );
     let after = "\". Alertmanager may have lost it";
     let room = MAX_LINE.saturating_sub(units("🟠 ") + units(&before) + units(after));
     format!("{before}{}{after}", cut(what, room))
 }
 
-/// `odin: pool tank ONLINE again after 15 min`, or `cleared after 15 min: odin: …` if the rule has no text for the end.
+/// `odin: pool tank ONLINE again after 15 min`, or `cleared after 15 min: odin: …` if the rule has
+/// no text for the end.
 fn resolved(group: &Group, now: Timestamp) -> String {
     let lasted = group.duration(now);
     let history = group.history_by_alert();
-    let repeats = group.alerts.iter().map(|alert| history.repeats(&alert.key.fingerprint));
+    let repeats = group
+        .alerts
+        .iter()
+        .map(|alert| history.repeats(&alert.key.fingerprint));
     let after = match repeats.max_by_key(|repeats| repeats.count) {
-        Some(repeats) if group.flapping => format!(" after {}", flapping(repeats, group.closed_at.unwrap_or(now))),
+        Some(repeats) if group.flapping => format!(
+            " after {}",
+            flapping(repeats, group.closed_at.unwrap_or(now))
+        ),
         _ if lasted > Duration::ZERO => format!(" after {}", duration(lasted)),
         _ => String::new(),
     };
@@ -235,7 +319,9 @@ pub(super) fn closed_title(group: &Group) -> String {
         return format!("No news: {}", describe::subject(group));
     }
     match group.ending() {
-        Ending::Recovered => rule_text(group).unwrap_or_else(|| format!("Over: {}", describe::subject(group))),
+        Ending::Recovered => {
+            rule_text(group).unwrap_or_else(|| format!("Over: {}", describe::subject(group)))
+        }
         Ending::Removed => format!("Removed: {}", describe::subject(group)),
         Ending::NoLongerReported => format!("No longer reported: {}", describe::subject(group)),
     }
@@ -243,7 +329,11 @@ pub(super) fn closed_title(group: &Group) -> String {
 
 /// The rule's text for the end, if all alerts of the group have the same.
 fn rule_text(group: &Group) -> Option<String> {
-    let mut texts: Vec<String> = group.alerts.iter().map(describe::resolved_text).collect::<Option<_>>()?;
+    let mut texts: Vec<String> = group
+        .alerts
+        .iter()
+        .map(describe::resolved_text)
+        .collect::<Option<_>>()?;
     texts.dedup();
     texts.pop().filter(|_| texts.is_empty())
 }
@@ -251,7 +341,10 @@ fn rule_text(group: &Group) -> Option<String> {
 /// `told late: odin: pool tank DEGRADED, from 02:09 to 02:24 (Discord 503)`.
 fn resolved_before_sent(group: &Group, policy: &Policy, notification: &Notification) -> String {
     let time = |at: Timestamp| day_and_time(at, notification.at, &policy.zone);
-    let (from, to) = (time(group.started_at()), time(group.ended_at().unwrap_or(notification.at)));
+    let (from, to) = (
+        time(group.started_at()),
+        time(group.ended_at().unwrap_or(notification.at)),
+    );
     let times = format!(", from {from} to {to}{}", delay_reason(notification));
     let room = MAX_LINE.saturating_sub(units("✅ told late: ") + units(&times));
     format!("told late: {}{times}", cut(&describe::subject(group), room))
@@ -259,7 +352,10 @@ fn resolved_before_sent(group: &Group, policy: &Policy, notification: &Notificat
 
 /// `137 alerts in 2 min, 12 critical. First: odin: unreachable. Full list attached`.
 pub(super) fn first_of_many(delay: &str, count: &str, first: &str, attached: bool) -> String {
-    let (before, after) = (format!("{delay}{count}. First: "), if attached { ". Full list attached" } else { "" });
+    let (before, after) = (
+        format!("{delay}{count}. First: "),
+        if attached { ". Full list attached" } else { "" },
+    );
     let room = describe::MAX_TEXT.saturating_sub(units(&before) + units(after));
     format!("{before}{}{after}", cut(first, room.max(20)))
 }

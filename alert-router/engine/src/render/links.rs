@@ -1,4 +1,5 @@
-//! The links of a message: the alert's page, runbook, acknowledge, silence, graph, dashboard. The router never requests them.
+//! The links of a message: the alert's page, runbook, acknowledge, silence, graph, dashboard. The
+//! router never requests them.
 
 use std::time::Duration;
 
@@ -20,9 +21,14 @@ const OLD_RUNBOOKS: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main
 /// The longest URL, in bytes. This is the limit of a Discord button.
 const MAX_URL: usize = 512;
 /// All but the unreserved characters of RFC 3986.
-const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~');
 
-/// A link. Its URL is http or https and contains only ASCII characters that are safe in an HTML attribute.
+/// A link. Its URL is http or https and contains only ASCII characters that are safe in an HTML
+/// attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Link {
     pub(super) label: String,
@@ -42,26 +48,46 @@ pub(super) fn for_alert(
     let actions = action_links(id, group, policy, at);
     let silence = match &*alert.silence_url {
         // A resolved alert needs no silence.
-        _ if !group.open || actions.iter().any(|link| link.label == Action::Silence.label()) => String::new(),
+        _ if !group.open
+            || actions
+                .iter()
+                .any(|link| link.label == Action::Silence.label()) =>
+        {
+            String::new()
+        }
         "" => silence_url(group, alert),
         given => given.to_owned(),
     };
     let page = policy.action_links.as_ref().filter(|_| !group.is_notice());
-    let page = page.and_then(|links| link(ActionLinks::PAGE_LABEL, &links.page(id, group.episode, at.after(VALID))));
+    let page = page.and_then(|links| {
+        link(
+            ActionLinks::PAGE_LABEL,
+            &links.page(id, group.episode, at.after(VALID)),
+        )
+    });
     // The page has the runbooks of this project with the values of the alert in their commands.
     let on_page = page.as_ref().filter(|_| own_runbook(alert).is_some());
-    let runbook = on_page.and_then(|page| link("Runbook", &format!("{}#runbook", page.url))).or(runbook(alert, policy));
+    let runbook = on_page
+        .and_then(|page| link("Runbook", &format!("{}#runbook", page.url)))
+        .or(runbook(alert, policy));
     let others = to_other_programs(alert).chain(sent_link("Silence", &silence, alert));
-    page.into_iter().chain(runbook).chain(actions).chain(others).collect()
+    page.into_iter()
+        .chain(runbook)
+        .chain(actions)
+        .chain(others)
+        .collect()
 }
 
 /// The links to the query and to the dashboard of an alert.
 pub(super) fn to_other_programs(alert: &TrackedAlert) -> impl Iterator<Item = Link> {
-    let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
+    let dashboard =
+        annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
     // The Prometheus that `setup` installs has this address, which no phone reaches.
-    let graph =
-        sent_link("Graph", &alert.generator_url, alert).filter(|link| !link.url.starts_with("http://127.0.0.1:"));
-    graph.into_iter().chain(sent_link("Dashboard", dashboard, alert))
+    let graph = sent_link("Graph", &alert.generator_url, alert)
+        .filter(|link| !link.url.starts_with("http://127.0.0.1:"));
+    graph
+        .into_iter()
+        .chain(sent_link("Dashboard", dashboard, alert))
 }
 
 /// How long a link to an action is valid after its message was sent or edited.
@@ -69,16 +95,24 @@ const VALID: Duration = Duration::from_secs(14 * 24 * 3600);
 
 /// The links with which a person acts on a group that fires.
 fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
-    let Some(links) = policy.action_links.as_ref().filter(|_| group.open && !group.is_notice()) else {
+    let Some(links) = policy
+        .action_links
+        .as_ref()
+        .filter(|_| group.open && !group.is_notice())
+    else {
         return Vec::new();
     };
-    let possible = Action::WITH_CLOSE.into_iter().filter(|action| match action {
-        Action::Acknowledge => true,
-        Action::Silence => links.can_silence && !group.is_own(),
-        Action::Close => group.unknown().next().is_some(),
-    });
+    let possible = Action::WITH_CLOSE
+        .into_iter()
+        .filter(|action| match action {
+            Action::Acknowledge => true,
+            Action::Silence => links.can_silence && !group.is_own(),
+            Action::Close => group.unknown().next().is_some(),
+        });
     let url = |action| links.link(action, id, group.episode, at.after(VALID));
-    possible.filter_map(|action: Action| link(action.label(), &url(action))).collect()
+    possible
+        .filter_map(|action: Action| link(action.label(), &url(action)))
+        .collect()
 }
 
 /// The link to the runbook of an alert.
@@ -86,23 +120,32 @@ fn runbook(alert: &TrackedAlert, policy: &Policy) -> Option<Link> {
     link("Runbook", &runbook_url(alert, policy)?)
 }
 
-/// The URL of the runbook of an alert. If the policy has no URL for the runbooks of this project, it is a path on the router.
+/// The URL of the runbook of an alert. If the policy has no URL for the runbooks of this project,
+/// it is a path on the router.
 pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<String> {
     let Some(file) = own_runbook(alert) else {
-        return sent_link("Runbook", annotated(alert, ["runbook_url", "runbook"])?, alert).map(|link| link.url);
+        return sent_link(
+            "Runbook",
+            annotated(alert, ["runbook_url", "runbook"])?,
+            alert,
+        )
+        .map(|link| link.url);
     };
     let name = file.trim_end_matches(".md");
-    name.bytes().all(|byte| byte.is_ascii_alphanumeric()).then(|| match &policy.runbooks_url {
-        Some(pattern) if pattern.contains("{}") => pattern.replace("{}", name),
-        Some(folder) => format!("{folder}/{name}"),
-        None => format!("{RUNBOOKS}{name}"),
-    })
+    name.bytes()
+        .all(|byte| byte.is_ascii_alphanumeric())
+        .then(|| match &policy.runbooks_url {
+            Some(pattern) if pattern.contains("{}") => pattern.replace("{}", name),
+            Some(folder) => format!("{folder}/{name}"),
+            None => format!("{RUNBOOKS}{name}"),
+        })
 }
 
 /// The file of the runbook, if it is one of this project.
 fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
     let url = annotated(alert, ["runbook_url", "runbook"])?;
-    url.strip_prefix(RUNBOOKS).or_else(|| url.strip_prefix(OLD_RUNBOOKS))
+    url.strip_prefix(RUNBOOKS)
+        .or_else(|| url.strip_prefix(OLD_RUNBOOKS))
 }
 
 fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {
@@ -119,15 +162,23 @@ fn sent_link(label: &'static str, url: &str, alert: &TrackedAlert) -> Option<Lin
 /// A link; `None` if the URL is missing, too long or not safe.
 fn link(label: &'static str, url: &str) -> Option<Link> {
     let url = url.trim();
-    let safe = url.bytes().all(|byte| byte.is_ascii_graphic() && !br#""'<>`\^{}|"#.contains(&byte));
+    let safe = url
+        .bytes()
+        .all(|byte| byte.is_ascii_graphic() && !br#""'<>`\^{}|"#.contains(&byte));
     // The parser mends `https:a.b` and `https:///a.b`, and the link is the text as it was.
-    let has_host = url.split_once(':')?.1.strip_prefix("//").is_some_and(|rest| !rest.starts_with('/'));
+    let has_host = url
+        .split_once(':')?
+        .1
+        .strip_prefix("//")
+        .is_some_and(|rest| !rest.starts_with('/'));
     let parsed = (safe && has_host && url.len() <= MAX_URL).then(|| Url::parse(url).ok())??;
     let host_has_dot = parsed.host_str()?.trim_matches('.').contains('.');
-    (matches!(parsed.scheme(), "http" | "https") && !parsed.authority().contains('@')).then(|| Link {
-        label: label.to_owned(),
-        url: url.to_owned(),
-        host_has_dot,
+    (matches!(parsed.scheme(), "http" | "https") && !parsed.authority().contains('@')).then(|| {
+        Link {
+            label: label.to_owned(),
+            url: url.to_owned(),
+            host_has_dot,
+        }
     })
 }
 
@@ -136,35 +187,75 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
     if group.external_url.is_empty() {
         return String::new();
     }
-    let label = |name: &str| alert.labels.get(name).map(|value| (name.to_owned(), value.to_owned()));
-    let alert_labels: Labels = ["alertname", "node", "instance"].into_iter().filter_map(label).collect();
-    let labels = if group.labels.is_empty() { &alert_labels } else { &group.labels };
-    let mut identity = Identity { labels: labels.clone(), pods: None };
-    // With a label of the exporter's pod the silence would end when that moves. What the alerts share takes its place.
+    let label = |name: &str| {
+        alert
+            .labels
+            .get(name)
+            .map(|value| (name.to_owned(), value.to_owned()))
+    };
+    let alert_labels: Labels = ["alertname", "node", "instance"]
+        .into_iter()
+        .filter_map(label)
+        .collect();
+    let labels = if group.labels.is_empty() {
+        &alert_labels
+    } else {
+        &group.labels
+    };
+    let mut identity = Identity {
+        labels: labels.clone(),
+        pods: None,
+    };
+    // With a label of the exporter's pod the silence would end when that moves. What the alerts
+    // share takes its place.
     if let Some(lasting) = Identity::if_movable(&alert.labels)
         && labels.keys().any(|name| !lasting.labels.contains_key(name))
     {
         identity = lasting;
-        identity.labels.retain(|name, value| group.firing().all(|other| other.labels.get(name) == Some(value)));
+        identity.labels.retain(|name, value| {
+            group
+                .firing()
+                .all(|other| other.labels.get(name) == Some(value))
+        });
         // The URL of a button has no room for all.
-        identity
-            .labels
-            .retain(|name, _| !["container", "endpoint", "prometheus", "metrics_path"].contains(&name.as_str()));
+        identity.labels.retain(|name, _| {
+            !["container", "endpoint", "prometheus", "metrics_path"].contains(&name.as_str())
+        });
     }
-    let matchers: Vec<String> =
-        identity.matchers().map(|(name, operator, value)| format!("{name}{operator}{value:?}")).collect();
+    let matchers: Vec<String> = identity
+        .matchers()
+        .map(|(name, operator, value)| format!("{name}{operator}{value:?}"))
+        .collect();
     let filter = format!("{{{}}}", matchers.join(","));
     let filter = utf8_percent_encode(&filter, RESERVED);
-    format!("{}/#/silences/new?filter={filter}", group.external_url.trim_end_matches('/'))
+    format!(
+        "{}/#/silences/new?filter={filter}",
+        group.external_url.trim_end_matches('/')
+    )
 }
 
-/// The links of a digest: to the router's list of all alerts, and those of the group that its line names as the first.
+/// The links of a digest: to the router's list of all alerts, and those of the group that its line
+/// names as the first.
 pub(super) fn for_digest(id: &GroupId, first: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
-    let Some(alert) = describe::main_alert(first).filter(|_| first.open) else { return Vec::new() };
-    let home = policy.action_links.as_ref().and_then(|links| links.url.rfind('/').map(|end| &links.url[..=end]));
-    let of_first = |link: Link| Link { label: format!("First: {}", link.label), ..link };
+    let Some(alert) = describe::main_alert(first).filter(|_| first.open) else {
+        return Vec::new();
+    };
+    let home = policy
+        .action_links
+        .as_ref()
+        .and_then(|links| links.url.rfind('/').map(|end| &links.url[..=end]));
+    let of_first = |link: Link| Link {
+        label: format!("First: {}", link.label),
+        ..link
+    };
     let all = home.and_then(|url| link("All alerts", url));
-    all.into_iter().chain(for_alert(id, first, alert, policy, at).into_iter().map(of_first)).collect()
+    all.into_iter()
+        .chain(
+            for_alert(id, first, alert, policy, at)
+                .into_iter()
+                .map(of_first),
+        )
+        .collect()
 }
 
 #[cfg(test)]
@@ -175,33 +266,74 @@ mod tests {
     fn a_runbook_of_this_project_is_linked_only_where_it_is_known_to_be() {
         let linked = |url: &str, runbooks_url: Option<&str>| {
             let annotations = Labels::from([("runbook_url".to_owned(), url.to_owned())]);
-            let alert = TrackedAlert::new(&crate::Alert { annotations, ..Default::default() }, Default::default(), 1);
-            runbook(&alert, &Policy { runbooks_url: runbooks_url.map(str::to_owned), ..Policy::default() })
-                .map(|link| link.url)
+            let alert = TrackedAlert::new(
+                &crate::Alert {
+                    annotations,
+                    ..Default::default()
+                },
+                Default::default(),
+                1,
+            );
+            runbook(
+                &alert,
+                &Policy {
+                    runbooks_url: runbooks_url.map(str::to_owned),
+                    ..Policy::default()
+                },
+            )
+            .map(|link| link.url)
         };
         for url in ["/runbooks/A", &format!("{OLD_RUNBOOKS}A.md")] {
             assert_eq!(linked(url, None), None);
-            assert_eq!(linked(url, Some("http://pi.lan/runbooks")).unwrap(), "http://pi.lan/runbooks/A");
-            assert_eq!(linked(url, Some("https://git.example/{}.md")).unwrap(), "https://git.example/A.md");
+            assert_eq!(
+                linked(url, Some("http://pi.lan/runbooks")).unwrap(),
+                "http://pi.lan/runbooks/A"
+            );
+            assert_eq!(
+                linked(url, Some("https://git.example/{}.md")).unwrap(),
+                "https://git.example/A.md"
+            );
         }
-        assert_eq!(linked("/runbooks/../act", Some("http://pi.lan/runbooks")), None);
-        assert_eq!(linked("https://wiki.home/runbooks/A.md", None).unwrap(), "https://wiki.home/runbooks/A.md");
+        assert_eq!(
+            linked("/runbooks/../act", Some("http://pi.lan/runbooks")),
+            None
+        );
+        assert_eq!(
+            linked("https://wiki.home/runbooks/A.md", None).unwrap(),
+            "https://wiki.home/runbooks/A.md"
+        );
     }
 
     #[test]
     fn a_prometheus_on_loopback_gets_no_link() {
-        for (url, links) in [("http://127.0.0.1:9090/graph", 0), ("http://pi.lan:9090/graph", 1)] {
-            let alert = crate::Alert { generator_url: url.into(), ..Default::default() };
-            assert_eq!(to_other_programs(&TrackedAlert::new(&alert, Default::default(), 1)).count(), links, "{url}");
+        for (url, links) in [
+            ("http://127.0.0.1:9090/graph", 0),
+            ("http://pi.lan:9090/graph", 1),
+        ] {
+            let alert = crate::Alert {
+                generator_url: url.into(),
+                ..Default::default()
+            };
+            assert_eq!(
+                to_other_programs(&TrackedAlert::new(&alert, Default::default(), 1)).count(),
+                links,
+                "{url}"
+            );
         }
     }
 
     #[test]
     fn only_safe_http_urls_become_links() {
         for good in ["https://a.example/x?y=%22#z", "HTTP://10.0.0.1:9090/graph"] {
-            assert!(link("Graph", good).is_some_and(|link| link.host_has_dot), "{good}");
+            assert!(
+                link("Graph", good).is_some_and(|link| link.host_has_dot),
+                "{good}"
+            );
         }
-        assert_eq!(link("Graph", "http://odin:9090/").map(|link| link.host_has_dot), Some(false));
+        assert_eq!(
+            link("Graph", "http://odin:9090/").map(|link| link.host_has_dot),
+            Some(false)
+        );
         for bad in [
             "javascript:alert(1)",
             "https://",
@@ -217,6 +349,9 @@ mod tests {
         ] {
             assert_eq!(link("Graph", bad), None, "{bad}");
         }
-        assert_eq!(link("Graph", &format!("https://a.b/{}", "x".repeat(512))), None);
+        assert_eq!(
+            link("Graph", &format!("https://a.b/{}", "x".repeat(512))),
+            None
+        );
     }
 }

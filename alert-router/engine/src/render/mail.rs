@@ -13,12 +13,16 @@ use crate::time::Timestamp;
 /// The longest subject, in UTF-16 units: one line of a header.
 const MAX_SUBJECT: usize = 78;
 
-/// The most alerts in the text. A mail reader on a phone cannot show thousands of list items; the attached file contains all.
+/// The most alerts in the text. A mail reader on a phone cannot show thousands of list items; the
+/// attached file contains all.
 const MAX_ALERTS: usize = 50;
 
 /// Renders the mail.
 pub(super) fn render(content: &Content, notification: &Notification) -> MailMessage {
-    let thread_root = content.thread_root.iter().filter(|root| **root != notification.seed);
+    let thread_root = content
+        .thread_root
+        .iter()
+        .filter(|root| **root != notification.seed);
     MailMessage {
         subject: cut(&content.subject, MAX_SUBJECT),
         text: text(content),
@@ -26,7 +30,8 @@ pub(super) fn render(content: &Content, notification: &Notification) -> MailMess
         message_id_seed: notification.seed.clone(),
         references_seed: thread_root.cloned().collect(),
         importance: importance(notification, content),
-        attachment: (content.attach_list || unlisted(content).is_some()).then(|| discord::attachment(content)),
+        attachment: (content.attach_list || unlisted(content).is_some())
+            .then(|| discord::attachment(content)),
     }
 }
 
@@ -42,7 +47,10 @@ pub(super) fn importance(notification: &Notification, content: &Content) -> Impo
 
 /// Renders a mail that belongs to no notification.
 pub(super) fn report(content: &Content, message_id_seed: String) -> MailMessage {
-    let (subject, html) = (cut(&content.subject, MAX_SUBJECT), Html { content }.to_string());
+    let (subject, html) = (
+        cut(&content.subject, MAX_SUBJECT),
+        Html { content }.to_string(),
+    );
     MailMessage {
         subject,
         text: text(content),
@@ -58,13 +66,38 @@ fn text(content: &Content) -> String {
     let mut parts = vec![content.line.clone()];
     parts.extend(content.note.clone());
     parts.extend(content.description.clone());
-    parts.extend(content.action.as_ref().map(|action| format!("Do: {action}")));
-    parts.extend(content.sections.iter().map(|(heading, lines)| format!("{heading}\n{}", lines.join("\n"))));
-    parts.extend(paragraph(listed(content).map(str::to_owned).chain(unlisted(content))));
+    parts.extend(
+        content
+            .action
+            .as_ref()
+            .map(|action| format!("Do: {action}")),
+    );
+    parts.extend(
+        content
+            .sections
+            .iter()
+            .map(|(heading, lines)| format!("{heading}\n{}", lines.join("\n"))),
+    );
+    parts.extend(paragraph(
+        listed(content).map(str::to_owned).chain(unlisted(content)),
+    ));
     parts.extend(paragraph(content.omissions.iter().cloned()));
-    parts.extend(paragraph(facts(content).into_iter().map(|(name, value)| format!("{name}: {value}"))));
-    parts.extend(paragraph(timeline(content).into_iter().map(|(time, text)| format!("{time} {text}"))));
-    parts.extend(paragraph(content.links.iter().map(|link| format!("{}: {}", link.label, link.url))));
+    parts.extend(paragraph(
+        facts(content)
+            .into_iter()
+            .map(|(name, value)| format!("{name}: {value}")),
+    ));
+    parts.extend(paragraph(
+        timeline(content)
+            .into_iter()
+            .map(|(time, text)| format!("{time} {text}")),
+    ));
+    parts.extend(paragraph(
+        content
+            .links
+            .iter()
+            .map(|link| format!("{}: {}", link.label, link.url)),
+    ));
     parts.push(format!("-- \n{}", content.footer));
     parts.join("\n\n") + "\n"
 }
@@ -88,16 +121,29 @@ fn paragraph(lines: impl Iterator<Item = String>) -> Option<String> {
 
 /// When the alert began to fire, how long it fired, and its labels.
 pub(super) fn facts(content: &Content) -> Vec<(String, String)> {
-    let since = content.since.map(|since| ("since".to_owned(), local_date_and_time(content, since)));
-    let duration = content.duration.as_ref().map(|duration| ("lasted".to_owned(), duration.clone()));
-    since.into_iter().chain(duration).chain(content.facts.iter().cloned()).collect()
+    let since = content
+        .since
+        .map(|since| ("since".to_owned(), local_date_and_time(content, since)));
+    let duration = content
+        .duration
+        .as_ref()
+        .map(|duration| ("lasted".to_owned(), duration.clone()));
+    since
+        .into_iter()
+        .chain(duration)
+        .chain(content.facts.iter().cloned())
+        .collect()
 }
 
 /// Date and time in the configured time zone. `UTC` is added if none is configured.
 fn local_date_and_time(content: &Content, at: Timestamp) -> String {
     // The date is left out only for the day of the second argument.
     let another_day = Timestamp(i64::MIN / 2);
-    let zone = if content.zone.offsets.is_empty() { " UTC" } else { "" };
+    let zone = if content.zone.offsets.is_empty() {
+        " UTC"
+    } else {
+        ""
+    };
     format!("{}{zone}", day_and_time(at, another_day, &content.zone))
 }
 
@@ -106,12 +152,17 @@ pub(super) fn timeline(content: &Content) -> Vec<(String, String)> {
     if content.timeline.is_empty() {
         return Vec::new();
     }
-    let older = (content.older_entries > 0).then(|| ("…".to_owned(), format!("{} older", content.older_entries)));
-    let entries = content.timeline.iter().map(|entry| (time_of_day(entry.at, &content.zone), entry.text.clone()));
+    let older = (content.older_entries > 0)
+        .then(|| ("…".to_owned(), format!("{} older", content.older_entries)));
+    let entries = content
+        .timeline
+        .iter()
+        .map(|entry| (time_of_day(entry.at, &content.zone), entry.text.clone()));
     older.into_iter().chain(entries).collect()
 }
 
-/// The HTML part: one column without images or scripts, readable at a width of 320 px and in dark mode.
+/// The HTML part: one column without images or scripts, readable at a width of 320 px and in dark
+/// mode.
 #[derive(Template)]
 #[template(path = "render/mail.html")]
 struct Html<'a> {
@@ -128,8 +179,13 @@ const fn color(content: &Content) -> &'static str {
     }
 }
 
-/// The parts of a text: every second one was in backticks. If a backtick has no partner, the text is one part.
+/// The parts of a text: every second one was in backticks. If a backtick has no partner, the text
+/// is one part.
 pub(super) fn code_parts(text: &str) -> Vec<&str> {
     let parts: Vec<&str> = text.split('`').collect();
-    if parts.len() % 2 == 1 { parts } else { vec![text] }
+    if parts.len() % 2 == 1 {
+        parts
+    } else {
+        vec![text]
+    }
 }

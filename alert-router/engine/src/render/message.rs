@@ -100,9 +100,11 @@ pub struct PushMessage {
     pub importance: Importance,
 }
 
-/// A message for a chat service, without markup. Line, paragraphs and footer together have at most 3,600 UTF-16 units.
+/// A message for a chat service, without markup. Line, paragraphs and footer together have at most
+/// 3,600 UTF-16 units.
 ///
-/// Outside [`Span::Code`] there is no URL and no `@name`, which such services turn into links and mentions by themselves.
+/// Outside [`Span::Code`] there is no URL and no `@name`, which such services turn into links and
+/// mentions by themselves.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ChatMessage {
     /// The first line, which a phone shows. Never empty.
@@ -115,7 +117,8 @@ pub struct ChatMessage {
     pub links: Vec<Link>,
     /// Whether a new message should make no sound.
     pub silent: bool,
-    /// The severity of the alerts that it announces, to mention people for. `None` if it mentions nobody.
+    /// The severity of the alerts that it announces, to mention people for. `None` if it mentions
+    /// nobody.
     pub announces: Option<Severity>,
     /// The id of the main message, for a short message.
     pub reply_to: Option<String>,

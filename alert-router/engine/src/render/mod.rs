@@ -1,9 +1,9 @@
 //! Renders notifications, and the groups that fire for the status page.
 //!
-//! `content` collects the content as plain text, `line` makes the first line, which a phone shows. `discord` and `mail` make
-//! the messages, within the limits of each; `chat` makes paragraphs with styles, and `push` a title and plain text, for
-//! the other kinds of targets. `details` describes a group for its page.
-//! `escape` escapes text for Discord, and the template `mail.html` for a mail.
+//! `content` collects the content as plain text, `line` makes the first line, which a phone shows.
+//! `discord` and `mail` make the messages, within the limits of each; `chat` makes paragraphs with
+//! styles, and `push` a title and plain text, for the other kinds of targets. `details` describes a
+//! group for its page. `escape` escapes text for Discord, and the template `mail.html` for a mail.
 
 mod chat;
 mod cluster_name;
@@ -38,7 +38,8 @@ use content::Content;
 
 pub use details::{AlertDetails, GraphSubject, GroupDetails};
 pub use message::{
-    Attachment, ChatMessage, DiscordMessage, Embed, Field, Importance, Link, MailMessage, PushMessage, Span,
+    Attachment, ChatMessage, DiscordMessage, Embed, Field, Importance, Link, MailMessage,
+    PushMessage, Span,
 };
 
 /// The content of a notification. Each kind of target renders it in its own format.
@@ -53,8 +54,16 @@ impl Draft {
     /// Collects the content of a notification.
     pub(crate) fn new(state: &State, policy: &Policy, notification: &Notification) -> Self {
         let content = collect_content(state, policy, notification);
-        let mentions = if content.resolved { Mentions::default() } else { discord::mentions(policy, notification) };
-        Self { notification: notification.clone(), content, mentions }
+        let mentions = if content.resolved {
+            Mentions::default()
+        } else {
+            discord::mentions(policy, notification)
+        };
+        Self {
+            notification: notification.clone(),
+            content,
+            mentions,
+        }
     }
 
     /// The first line, as plain text.
@@ -91,22 +100,33 @@ impl Draft {
 /// The content of a notification: a digest of its groups, or its only group.
 fn collect_content(state: &State, policy: &Policy, notification: &Notification) -> Content {
     let mut content = match (notification.kind, notification.groups.as_slice()) {
-        (Kind::Digest(kind), groups) if kind != Digest::Infos || !infos::are_one_whole_group(state, groups) => {
+        (Kind::Digest(kind), groups)
+            if kind != Digest::Infos || !infos::are_one_whole_group(state, groups) =>
+        {
             digest::content(state, policy, notification, kind)
         }
-        (_, groups) => match groups.first().and_then(|notified| state.groups.get_key_value(&notified.group)) {
+        (_, groups) => match groups
+            .first()
+            .and_then(|notified| state.groups.get_key_value(&notified.group))
+        {
             Some((id, group)) => Content::for_group(id, group, policy, notification),
             None => Content::without_group(notification),
         },
     };
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
-    content.hint = state.takes_reactions(notification).then_some(reaction::HINT);
+    content.hint = state
+        .takes_reactions(notification)
+        .then_some(reaction::HINT);
     let note = match policy.is_pair() {
         true => "possibly repeated: the other router may have sent it too".to_owned(),
         false => "possibly repeated: an earlier try may have arrived".to_owned(),
     };
-    Content { zone: policy.zone.clone(), note: notification.possibly_repeated.then_some(note), ..content }
+    Content {
+        zone: policy.zone.clone(),
+        note: notification.possibly_repeated.then_some(note),
+        ..content
+    }
 }
 
 /// A group that fires.
@@ -138,9 +158,11 @@ pub struct FiringGroup {
     pub shared_labels: Labels,
     /// Since when there is no data about its most severe alerts. `line` then says so.
     pub unknown_since: Option<Timestamp>,
-    /// How many of its alerts are unknown, or report a silent sender that may have been removed. [`crate::Event::Removed`] closes them.
+    /// How many of its alerts are unknown, or report a silent sender that may have been removed.
+    /// [`crate::Event::Removed`] closes them.
     pub unknown_alerts: usize,
-    /// The group under which it is listed: the one that inhibits all its alerts, or says why it is unknown.
+    /// The group under which it is listed: the one that inhibits all its alerts, or says why it is
+    /// unknown.
     pub cause: Option<GroupId>,
     /// Other alerts inhibit all of its alerts.
     pub inhibited: bool,
@@ -148,7 +170,10 @@ pub struct FiringGroup {
 
 /// The groups that fire, the most severe first, then the oldest.
 pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> {
-    let open = state.groups.iter().filter(|(_, group)| group.open && !group.is_notice());
+    let open = state
+        .groups
+        .iter()
+        .filter(|(_, group)| group.open && !group.is_notice());
     let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {
@@ -156,7 +181,10 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
             FiringGroup {
                 id: id.clone(),
                 severity: group.severity(),
-                line: line::with_mark(line::group_mark(group), &line::open_text(group, policy, state.last_event_at)),
+                line: line::with_mark(
+                    line::group_mark(group),
+                    &line::open_text(group, policy, state.last_event_at),
+                ),
                 since: group.started_at(),
                 action: alert.and_then(content::action),
                 runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
@@ -167,7 +195,8 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 host: describe::group_host(group),
                 shared_labels: shared_labels(group),
                 unknown_since: group.unknown_since(),
-                unknown_alerts: group.unknown().count() + usize::from(state.can_forget_sender(group, policy)),
+                unknown_alerts: group.unknown().count()
+                    + usize::from(state.can_forget_sender(group, policy)),
                 cause: cause(state, &causes, id).cloned(),
                 inhibited: group.is_inhibited(),
             }
@@ -180,12 +209,23 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
 /// The group whose message lists all of another one. It has no cause itself.
 fn cause<'a>(state: &'a State, causes: &Causes<'a>, id: &'a GroupId) -> Option<&'a GroupId> {
     let inhibitor = |id: &GroupId, group: &Group| {
-        let key = group.firing().next().filter(|_| group.is_inhibited())?.key.clone();
-        state.inhibitions.listed_in(&AlertRef { group: id.clone(), key })
+        let key = group
+            .firing()
+            .next()
+            .filter(|_| group.is_inhibited())?
+            .key
+            .clone();
+        state.inhibitions.listed_in(&AlertRef {
+            group: id.clone(),
+            key,
+        })
     };
     let direct = |id: &GroupId| {
         let group = state.groups.get(id)?;
-        group.unknown_since().and_then(|_| causes.of(id, group)).or_else(|| inhibitor(id, group))
+        group
+            .unknown_since()
+            .and_then(|_| causes.of(id, group))
+            .or_else(|| inhibitor(id, group))
     };
     // A chain is short. In a circle every group stands by itself.
     const MAX_CHAIN: usize = 4;
@@ -194,8 +234,19 @@ fn cause<'a>(state: &'a State, causes: &Causes<'a>, id: &'a GroupId) -> Option<&
 }
 
 fn shared_labels(group: &Group) -> Labels {
-    let Some(first) = group.firing().next() else { return Labels::new() };
-    let is_shared = |name: &str, value: &str| group.firing().all(|alert| alert.labels.get(name) == Some(value));
-    let shared = first.labels.iter().filter(|(name, value)| is_shared(name, value));
-    shared.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    let Some(first) = group.firing().next() else {
+        return Labels::new();
+    };
+    let is_shared = |name: &str, value: &str| {
+        group
+            .firing()
+            .all(|alert| alert.labels.get(name) == Some(value))
+    };
+    let shared = first
+        .labels
+        .iter()
+        .filter(|(name, value)| is_shared(name, value));
+    shared
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .collect()
 }

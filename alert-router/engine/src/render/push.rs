@@ -1,4 +1,5 @@
-//! Renders the content as a push notification: a title, plain text and links. A kind of target lays these out in its own format.
+//! Renders the content as a push notification: a title, plain text and links. A kind of target lays
+//! these out in its own format.
 
 use super::content::Content;
 use super::message::{Attachment, Importance, Link, PushMessage};
@@ -8,7 +9,8 @@ use crate::notification::{Kind, Notification};
 /// The longest text, in bytes. An ntfy server takes 4,096 by default.
 const MAX_TEXT: usize = 3500;
 
-/// Renders the push notification. What to do comes first, because a phone shows only the first lines.
+/// Renders the push notification. What to do comes first, because a phone shows only the first
+/// lines.
 pub(super) fn render(content: &Content, notification: &Notification) -> PushMessage {
     let mut parts = sentences(content);
     let (mut lines, left_out) = alerts(content, &parts);
@@ -19,7 +21,10 @@ pub(super) fn render(content: &Content, notification: &Notification) -> PushMess
     }
     let mut text = parts.join("\n\n");
     text.truncate(text.floor_char_boundary(MAX_TEXT));
-    let link = |link: &links::Link| Link { label: link.label.clone(), url: link.url.clone() };
+    let link = |link: &links::Link| Link {
+        label: link.label.clone(),
+        url: link.url.clone(),
+    };
     PushMessage {
         title: content.line.clone(),
         text,
@@ -34,15 +39,30 @@ pub(super) fn render(content: &Content, notification: &Notification) -> PushMess
 
 /// The list of all alerts, if the text does not name them all.
 pub(super) fn attachment(content: &Content, notification: &Notification) -> Option<Attachment> {
-    let has_consequences_in_file = content.attach_list && !matches!(notification.kind, Kind::Digest(_));
-    (has_consequences_in_file || alerts(content, &sentences(content)).1 > 0).then(|| discord::attachment(content))
+    let has_consequences_in_file =
+        content.attach_list && !matches!(notification.kind, Kind::Digest(_));
+    (has_consequences_in_file || alerts(content, &sentences(content)).1 > 0)
+        .then(|| discord::attachment(content))
 }
 
 /// The paragraphs before the alerts.
 fn sentences(content: &Content) -> Vec<String> {
-    let action = content.action.as_ref().map(|action| format!("Do: {action}"));
-    let texts = content.description.iter().chain(&content.omissions).cloned();
-    content.note.iter().cloned().chain(action).chain(texts).collect()
+    let action = content
+        .action
+        .as_ref()
+        .map(|action| format!("Do: {action}"));
+    let texts = content
+        .description
+        .iter()
+        .chain(&content.omissions)
+        .cloned();
+    content
+        .note
+        .iter()
+        .cloned()
+        .chain(action)
+        .chain(texts)
+        .collect()
 }
 
 /// The lines of the alerts that fit after the sentences, and how many are left out.
@@ -54,7 +74,12 @@ fn alerts(content: &Content, sentences: &[String]) -> (Vec<String>, usize) {
         left = left.saturating_sub(line.len() + 1);
         fits
     };
-    let lines: Vec<String> = content.alerts.lines().take_while(fits).map(str::to_owned).collect();
+    let lines: Vec<String> = content
+        .alerts
+        .lines()
+        .take_while(fits)
+        .map(str::to_owned)
+        .collect();
     let left_out = content.alerts.len() - lines.len();
     (lines, left_out)
 }

@@ -20,7 +20,8 @@ const MAX_SECTIONS: usize = 8;
 pub struct Report(Content);
 
 impl Report {
-    /// A report with the mark of the `worst` fault that is seen. Without one, it is green only if `sees_all`.
+    /// A report with the mark of the `worst` fault that is seen. Without one, it is green only if
+    /// `sees_all`.
     pub fn new(text: &str, worst: Option<Severity>, sees_all: bool, footer: &str) -> Self {
         let mark = match worst {
             Some(severity) => line::mark(severity),
@@ -38,19 +39,38 @@ impl Report {
         })
     }
 
-    /// Adds a section, unless it has no lines. The most important lines must come first, because the others may only be counted.
+    /// Adds a section, unless it has no lines. The most important lines must come first, because
+    /// the others may only be counted.
     pub fn add(&mut self, heading: &str, lines: &[String]) {
         if !lines.is_empty() && self.0.sections.len() < MAX_SECTIONS {
-            self.0.sections.push((clean(heading), lines.iter().map(|text| cut(&clean(text), MAX_LINE)).collect()));
+            self.0.sections.push((
+                clean(heading),
+                lines
+                    .iter()
+                    .map(|text| cut(&clean(text), MAX_LINE))
+                    .collect(),
+            ));
         }
     }
 
     /// Cuts the longest sections until all fit.
     fn shortened(&self) -> Content {
         let mut content = self.0.clone();
-        let total = |each: usize| self.0.sections.iter().map(|(_, lines)| lines.len().min(each)).sum::<usize>();
-        let each = (1..=MAX_SECTION).rfind(|each| total(*each) <= MAX_LINES).unwrap_or(1);
-        for (_, lines) in content.sections.iter_mut().filter(|(_, lines)| lines.len() > each) {
+        let total = |each: usize| {
+            self.0
+                .sections
+                .iter()
+                .map(|(_, lines)| lines.len().min(each))
+                .sum::<usize>()
+        };
+        let each = (1..=MAX_SECTION)
+            .rfind(|each| total(*each) <= MAX_LINES)
+            .unwrap_or(1);
+        for (_, lines) in content
+            .sections
+            .iter_mut()
+            .filter(|(_, lines)| lines.len() > each)
+        {
             let more = lines.split_off(each).len();
             lines.push(format!("… and {more} more"));
         }
@@ -69,7 +89,12 @@ impl Report {
             fields: self.shortened().sections.iter().map(field).collect(),
             ..discord::embed(&self.0, String::new())
         };
-        DiscordMessage { content: escaped(&self.0.line), embed: Some(embed), silent: true, ..DiscordMessage::default() }
+        DiscordMessage {
+            content: escaped(&self.0.line),
+            embed: Some(embed),
+            silent: true,
+            ..DiscordMessage::default()
+        }
     }
 
     /// Renders the mail. `seed` becomes the local part of its Message-ID.
@@ -89,8 +114,16 @@ mod tests {
             report.add("Pools", &vec![format!("<b>\n**{}", "_".repeat(500)); count]);
         }
         let fields = report.discord().embed.unwrap().fields;
-        assert_eq!(fields.iter().map(|field| field.value.lines().count()).collect::<Vec<_>>(), [2, 7, 7]);
+        assert_eq!(
+            fields
+                .iter()
+                .map(|field| field.value.lines().count())
+                .collect::<Vec<_>>(),
+            [2, 7, 7]
+        );
         assert!(fields[1].value.ends_with("and 44 more") && fields[1].value.len() <= 1024);
-        assert!(!fields[1].value.contains("**") && !report.mail(String::new()).html.contains("<b>"));
+        assert!(
+            !fields[1].value.contains("**") && !report.mail(String::new()).html.contains("<b>")
+        );
     }
 }

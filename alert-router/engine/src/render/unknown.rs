@@ -7,16 +7,30 @@ use crate::state::certainty::{Ending, Reason};
 use crate::text::day_and_time;
 use crate::time::{Timestamp, Zone};
 
-/// `odin: no data since 02:10, last seen: pool tank SUSPENDED`, for the text `odin: pool tank SUSPENDED`.
-pub(super) fn no_data(text: &str, since: Timestamp, now: Timestamp, zone: &Zone, is_reminder: bool) -> String {
+/// `odin: no data since 02:10, last seen: pool tank SUSPENDED`, for the text
+/// `odin: pool tank SUSPENDED`.
+pub(super) fn no_data(
+    text: &str,
+    since: Timestamp,
+    now: Timestamp,
+    zone: &Zone,
+    is_reminder: bool,
+) -> String {
     let still = if is_reminder { "still " } else { "" };
-    last_seen(text, &format!("{still}no data since {}", day_and_time(since, now, zone)))
+    last_seen(
+        text,
+        &format!("{still}no data since {}", day_and_time(since, now, zone)),
+    )
 }
 
 /// `odin: removed, last seen: pool tank SUSPENDED`, for a group that has not recovered.
 pub(super) fn ended(group: &Group) -> String {
     let ending = group.ending();
-    let alerts = group.alerts.iter().filter(|alert| alert.ending() == ending).collect();
+    let alerts = group
+        .alerts
+        .iter()
+        .filter(|alert| alert.ending() == ending)
+        .collect();
     last_seen(&describe::alerts_text(alerts), ending.word())
 }
 
@@ -32,7 +46,9 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
     if !group.open {
         return match group.ending() {
             Ending::Recovered => None,
-            Ending::Removed => Some("The subject of this alert was removed. No data has shown that it is healthy."),
+            Ending::Removed => {
+                Some("The subject of this alert was removed. No data has shown that it is healthy.")
+            }
             Ending::NoLongerReported => Some(
                 "Prometheus no longer reports this alert, and no data has shown that the fault is gone. Check it yourself.",
             ),
@@ -43,7 +59,9 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
     Some(match alert.doubt()?.reason {
         Reason::NoData => "Prometheus has no data about this, so the fault may still be there.",
         Reason::Lost => match alert.scraped().map(|scraped| scraped.answer) {
-            Some(Scrape::Down) => "Prometheus cannot scrape the source of this alert, so the fault may still be there.",
+            Some(Scrape::Down) => {
+                "Prometheus cannot scrape the source of this alert, so the fault may still be there."
+            }
             Some(Scrape::Gone) => {
                 "Prometheus no longer scrapes the source of this alert, so the fault may still be there."
             }
@@ -52,6 +70,8 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
             }
             _ => "Prometheus has stopped sending this alert, so the fault may still be there.",
         },
-        Reason::SenderSilent => "No alerts arrive from this sender, so the fault may still be there.",
+        Reason::SenderSilent => {
+            "No alerts arrive from this sender, so the fault may still be there."
+        }
     })
 }

@@ -1,7 +1,7 @@
 //! How sure it is that an alert fires, and how it ended.
 //!
-//! An alert without fresh data is in doubt. It counts as firing, and nothing shows that. After some minutes of doubt it is unknown, which
-//! its message says.
+//! An alert without fresh data is in doubt. It counts as firing, and nothing shows that. After some
+//! minutes of doubt it is unknown, which its message says.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,8 @@ use crate::time::Timestamp;
 pub(crate) struct Certainty {
     /// The id in its evidence.
     pub(crate) id: Option<Box<str>>,
-    /// A number made of that id and of its external labels. Each replica of Prometheus gives it the same.
+    /// A number made of that id and of its external labels. Each replica of Prometheus gives it the
+    /// same.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) replica_id: Option<u64>,
     /// The time of its own newest evidence, by the sender's clock.
@@ -30,7 +31,8 @@ pub(crate) struct Certainty {
     /// A hash of each set of labels under which it fires now, once a second pod has reported it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) copies: Option<Vec<u64>>,
-    /// It began so soon after its last end that a second Prometheus may have made it from old samples.
+    /// It began so soon after its last end that a second Prometheus may have made it from old
+    /// samples.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) follows_end: bool,
     pub(crate) doubt: Option<Doubt>,

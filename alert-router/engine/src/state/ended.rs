@@ -1,5 +1,5 @@
-//! The alerts of a sender that ended lately. The engine may end an alert before Alertmanager does, or without it, so webhooks about
-//! it still arrive.
+//! The alerts of a sender that ended lately. The engine may end an alert before Alertmanager does,
+//! or without it, so webhooks about it still arrive.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -43,24 +43,41 @@ impl EndedAlerts {
 
     /// Remembers an end.
     pub(crate) fn record(&mut self, alert: &TrackedAlert) {
-        let by_person = alert.certainty.as_ref().is_some_and(|certainty| certainty.by_person);
-        let proven_at = alert.ended_at.filter(|_| !by_person && alert.ending() != Ending::NoLongerReported);
-        let ended =
-            Ended { starts_at: alert.senders_start(), evaluated: alert.newest_evidence(), by_person, proven_at };
+        let by_person = alert
+            .certainty
+            .as_ref()
+            .is_some_and(|certainty| certainty.by_person);
+        let proven_at = alert
+            .ended_at
+            .filter(|_| !by_person && alert.ending() != Ending::NoLongerReported);
+        let ended = Ended {
+            starts_at: alert.senders_start(),
+            evaluated: alert.newest_evidence(),
+            by_person,
+            proven_at,
+        };
         self.insert(&alert.key.fingerprint, ended);
     }
 
-    /// Remembers an alert that is tracked under another fingerprint, so that a late webhook about its end is no news.
+    /// Remembers an alert that is tracked under another fingerprint, so that a late webhook about
+    /// its end is no news.
     pub(crate) fn record_copy(&mut self, copy: &Alert) {
-        let ended =
-            Ended { starts_at: copy.starts_at, evaluated: Timestamp::default(), by_person: false, proven_at: None };
+        let ended = Ended {
+            starts_at: copy.starts_at,
+            evaluated: Timestamp::default(),
+            by_person: false,
+            proven_at: None,
+        };
         self.insert(&copy.fingerprint, ended);
     }
 
     /// If there are too many, the oldest is forgotten, and last one that a person made.
     fn insert(&mut self, fingerprint: &str, ended: Ended) {
         if self.0.len() >= MAX_ENDED {
-            let oldest = self.0.iter().min_by_key(|(_, ended)| (ended.by_person, ended.evaluated.max(ended.starts_at)));
+            let oldest = self
+                .0
+                .iter()
+                .min_by_key(|(_, ended)| (ended.by_person, ended.evaluated.max(ended.starts_at)));
             if let Some(fingerprint) = oldest.map(|(fingerprint, _)| fingerprint.clone()) {
                 self.0.remove(&fingerprint);
             }
@@ -75,21 +92,35 @@ impl EndedAlerts {
 
     /// Whether an alert with evidence began while samples from before its last end still counted.
     pub(crate) fn is_within_lookback(&self, alert: &Alert) -> bool {
-        let end = self.0.get(&alert.fingerprint).and_then(|ended| ended.proven_at);
-        end.is_some_and(|end| alert.starts_at.since(end) < LOOKBACK) && Evidence::of(alert).is_some()
+        let end = self
+            .0
+            .get(&alert.fingerprint)
+            .and_then(|ended| ended.proven_at);
+        end.is_some_and(|end| alert.starts_at.since(end) < LOOKBACK)
+            && Evidence::of(alert).is_some()
     }
 
     /// Whether a webhook says nothing about an alert that is newer than its end.
     pub(crate) fn is_over(&self, alert: &Alert) -> bool {
-        let Some(ended) = self.0.get(&alert.fingerprint) else { return false };
+        let Some(ended) = self.0.get(&alert.fingerprint) else {
+            return false;
+        };
         let is_same_firing = alert.starts_at == ended.starts_at;
-        let Some(evidence) = Evidence::of(alert) else { return is_same_firing && alert.status == Status::Resolved };
-        let was_seen_since = evidence.finding == Finding::Fault || evidence.last_seen > ended.evaluated;
-        let is_older = evidence.evaluated == ended.evaluated || is_outdated(evidence.evaluated, ended.evaluated);
+        let Some(evidence) = Evidence::of(alert) else {
+            return is_same_firing && alert.status == Status::Resolved;
+        };
+        let was_seen_since =
+            evidence.finding == Finding::Fault || evidence.last_seen > ended.evaluated;
+        let is_older = evidence.evaluated == ended.evaluated
+            || is_outdated(evidence.evaluated, ended.evaluated);
         match alert.status {
             _ if ended.by_person && !was_seen_since => true,
             // A second Prometheus was away at the end, and still remembers the fault.
-            _ if evidence.finding != Finding::Fault && Some(evidence.last_seen) < ended.proven_at => true,
+            _ if evidence.finding != Finding::Fault
+                && Some(evidence.last_seen) < ended.proven_at =>
+            {
+                true
+            }
             Status::Resolved => is_same_firing || is_older,
             Status::Firing => is_same_firing && is_older,
         }

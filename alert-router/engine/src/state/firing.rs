@@ -6,7 +6,10 @@ use crate::time::Timestamp;
 
 /// One firing. It is stored as an array, because a group may have thousands of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "(u64, Timestamp, Timestamp)", into = "(u64, Timestamp, Timestamp)")]
+#[serde(
+    from = "(u64, Timestamp, Timestamp)",
+    into = "(u64, Timestamp, Timestamp)"
+)]
 pub(crate) struct Firing {
     /// A hash of the alert's fingerprint.
     pub(super) alert: u64,
@@ -16,7 +19,11 @@ pub(crate) struct Firing {
 
 impl From<(u64, Timestamp, Timestamp)> for Firing {
     fn from((alert, starts_at, received_at): (u64, Timestamp, Timestamp)) -> Self {
-        Self { alert, starts_at, received_at }
+        Self {
+            alert,
+            starts_at,
+            received_at,
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Reads the checkpoints and notifications of format 1. Most of its fields have other names, and some are missing.
+//! Reads the checkpoints and notifications of format 1. Most of its fields have other names, and
+//! some are missing.
 
 use std::collections::BTreeMap;
 
@@ -31,8 +32,12 @@ const GROUP: Names = &[
     ("forgotten_moments", "dropped_timeline_entries"),
     ("tellings", "delivery_states"),
 ];
-const ALERT: Names =
-    &[("accepted", "received_at"), ("changed", "changed_at"), ("ended", "ended_at"), ("fired", "fired_revision")];
+const ALERT: Names = &[
+    ("accepted", "received_at"),
+    ("changed", "changed_at"),
+    ("ended", "ended_at"),
+    ("fired", "fired_revision"),
+];
 const DELIVERY: Names = &[
     ("told", "sent_revision"),
     ("rang", "announced_revision"),
@@ -107,7 +112,8 @@ struct OldSender {
     silent: bool,
 }
 
-/// Converted as soon as it is read: a [`Value`] of all groups would take many times the memory of the state.
+/// Converted as soon as it is read: a [`Value`] of all groups would take many times the memory of
+/// the state.
 #[derive(Deserialize)]
 #[serde(try_from = "Value")]
 struct OldGroup(Group);
@@ -120,10 +126,17 @@ pub(crate) fn is_checkpoint(bytes: &[u8]) -> bool {
 /// Reads a checkpoint.
 pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     let mut lines = serde_json::Deserializer::from_slice(bytes);
-    let (head, old) = (Head::deserialize(&mut lines)?, Checkpoint::deserialize(&mut lines)?.state);
+    let (head, old) = (
+        Head::deserialize(&mut lines)?,
+        Checkpoint::deserialize(&mut lines)?.state,
+    );
     lines.end()?;
-    let mut state =
-        State { first_event_at: old.born, aliases: old.aliases, table_full: old.turned_away > 0, ..State::default() };
+    let mut state = State {
+        first_event_at: old.born,
+        aliases: old.aliases,
+        table_full: old.turned_away > 0,
+        ..State::default()
+    };
     for (id, OldGroup(mut group)) in old.groups {
         // The group keeps its id, by which the ledger knows it.
         if let Some((_, current)) = own_ids(&group).filter(|(old, _)| *old == id) {
@@ -134,11 +147,33 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     }
     for (name, lane) in old.lanes {
         let last_delivery_at = head.told.get(&name).copied();
-        state.target_states.insert(name, TargetState { last_delivery_at, ..target(lane)? });
+        state.target_states.insert(
+            name,
+            TargetState {
+                last_delivery_at,
+                ..target(lane)?
+            },
+        );
     }
-    for (name, OldSender { heard, watchdog, silent }) in old.sources {
+    for (
+        name,
+        OldSender {
+            heard,
+            watchdog,
+            silent,
+        },
+    ) in old.sources
+    {
         let watchdogs = Vec::from_iter(watchdog);
-        state.senders.insert(name, SenderState { last_webhook_at: heard, watchdogs, silent, ..SenderState::default() });
+        state.senders.insert(
+            name,
+            SenderState {
+                last_webhook_at: heard,
+                watchdogs,
+                silent,
+                ..SenderState::default()
+            },
+        );
     }
     for (name, Expected { at }) in head.senders {
         state.senders.entry(name).or_default().last_webhook_at = at;
@@ -146,10 +181,15 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     Ok(state)
 }
 
-/// The ids that a group has if it is one of the router's own alerts: that of format 1, and the current one.
+/// The ids that a group has if it is one of the router's own alerts: that of format 1, and the
+/// current one.
 pub(crate) fn own_ids(group: &Group) -> Option<(GroupId, GroupId)> {
     let about = group.alerts.first()?.labels.get("about")?;
-    Some([OLD_OWN_SOURCE, OWN_SOURCE].map(|source| GroupId(hash([source, "", about]))).into())
+    Some(
+        [OLD_OWN_SOURCE, OWN_SOURCE]
+            .map(|source| GroupId(hash([source, "", about])))
+            .into(),
+    )
 }
 
 impl TryFrom<Value> for OldGroup {
@@ -157,21 +197,38 @@ impl TryFrom<Value> for OldGroup {
 
     fn try_from(mut group: Value) -> Result<Self, Error> {
         rename(&mut group, GROUP);
-        add(&mut group, [("stale", json!(false)), ("flapping", json!(false)), ("history", json!([]))]);
+        add(
+            &mut group,
+            [
+                ("stale", json!(false)),
+                ("flapping", json!(false)),
+                ("history", json!([])),
+            ],
+        );
         for alert in items(&mut group, "alerts") {
             rename(alert, ALERT);
             add(alert, [("announced_before", json!(false))]);
         }
-        items(&mut group, "timeline").into_iter().for_each(|entry| rename(entry, &[("words", "text")]));
+        items(&mut group, "timeline")
+            .into_iter()
+            .for_each(|entry| rename(entry, &[("words", "text")]));
         for delivery in items(&mut group, "delivery_states") {
             rename(delivery, DELIVERY);
             for (field, names) in [("main_message", MESSAGE), ("failures", FAILURES)] {
-                delivery.get_mut(field).into_iter().for_each(|part| rename(part, names));
+                delivery
+                    .get_mut(field)
+                    .into_iter()
+                    .for_each(|part| rename(part, names));
             }
         }
         let mut group: Group = from_value(group)?;
-        // A group that no webhook mentioned for days was closed, and its alerts got no end. It has not recovered.
-        for alert in group.alerts.iter_mut().filter(|alert| !group.open && alert.ended_at.is_none()) {
+        // A group that no webhook mentioned for days was closed, and its alerts got no end. It has
+        // not recovered.
+        for alert in group
+            .alerts
+            .iter_mut()
+            .filter(|alert| !group.open && alert.ended_at.is_none())
+        {
             (alert.firing, group.stale) = (true, true);
         }
         let keys: Vec<_> = group.alerts.iter().map(|alert| alert.key.clone()).collect();
@@ -183,8 +240,14 @@ impl TryFrom<Value> for OldGroup {
 
 fn target(mut lane: Value) -> Result<TargetState, Error> {
     rename(&mut lane, TARGET);
-    let in_flight = lane.get_mut("in_flight").map(Value::take).filter(|send| !send.is_null());
-    Ok(TargetState { in_flight: in_flight.map(notification).transpose()?, ..from_value(lane)? })
+    let in_flight = lane
+        .get_mut("in_flight")
+        .map(Value::take)
+        .filter(|send| !send.is_null());
+    Ok(TargetState {
+        in_flight: in_flight.map(notification).transpose()?,
+        ..from_value(lane)?
+    })
 }
 
 /// Reads a notification.
@@ -193,7 +256,15 @@ pub(crate) fn notification(mut send: Value) -> Result<Box<Notification>, Error> 
     let is_mail = send["medium"] == "Mail";
     add(
         &mut send,
-        [("can", json!(Capabilities { edit: !is_mail, attach: true, thread: is_mail, greylisting: is_mail }))],
+        [(
+            "can",
+            json!(Capabilities {
+                edit: !is_mail,
+                attach: true,
+                thread: is_mail,
+                greylisting: is_mail
+            }),
+        )],
     );
     for path in ["/kind", "/kind/Digest"] {
         if let Some(kind) = send.pointer_mut(path)
@@ -208,7 +279,9 @@ pub(crate) fn notification(mut send: Value) -> Result<Box<Notification>, Error> 
 // The three functions below pass over a value of another type. Deserializing it fails afterwards.
 
 fn rename(object: &mut Value, names: Names) {
-    let Some(fields) = object.as_object_mut() else { return };
+    let Some(fields) = object.as_object_mut() else {
+        return;
+    };
     for (old, current) in names {
         if let Some(value) = fields.remove(*old) {
             fields.insert((*current).to_owned(), value);

@@ -23,19 +23,22 @@ pub(crate) struct Group {
     pub(crate) receiver: String,
     pub(crate) labels: Labels,
     pub(crate) external_url: String,
-    /// The number of the episode, from 1. Everything below belongs to this episode, except that revisions never fall.
+    /// The number of the episode, from 1. Everything below belongs to this episode, except that
+    /// revisions never fall.
     pub(crate) episode: u64,
     /// At least one alert fires, according to the sender.
     pub(crate) open: bool,
     /// No webhook has mentioned the group for days, so it is unknown whether it still fires.
     pub(crate) stale: bool,
-    /// An alert fires and resolves all the time, so only one that keeps firing causes a new message.
+    /// An alert fires and resolves all the time, so only one that keeps firing causes a new
+    /// message.
     pub(crate) flapping: bool,
     pub(crate) opened_at: Timestamp,
     pub(crate) closed_at: Option<Timestamp>,
     /// The highest severity that fired.
     pub(crate) peak_severity: Severity,
-    /// The subject of mails. It stays the same until every target was sent the end, so that they form a thread.
+    /// The subject of mails. It stays the same until every target was sent the end, so that they
+    /// form a thread.
     pub(crate) subject: String,
     pub(crate) alerts: Vec<TrackedAlert>,
     /// Alerts that were not stored, because the group is full.
@@ -44,9 +47,11 @@ pub(crate) struct Group {
     pub(crate) truncated_alerts: u64,
     /// Rises with every change and never falls.
     pub(crate) revision: u64,
-    /// The revision at which an alert last began to fire, ended, or a person did something about it. Later revisions changed only texts or counts.
+    /// The revision at which an alert last began to fire, ended, or a person did something about
+    /// it. Later revisions changed only texts or counts.
     pub(crate) state_revision: u64,
-    /// The revision at which the episode last continued after its end, because not every target had been sent the end.
+    /// The revision at which the episode last continued after its end, because not every target had
+    /// been sent the end.
     pub(crate) reopened_revision: u64,
     /// The revision at which a reminder last became due.
     pub(crate) reminder_revision: u64,
@@ -78,7 +83,8 @@ pub(crate) struct Group {
     /// The last revision that a target has accepted with a sound.
     #[serde(default)]
     pub(crate) heard_revision: u64,
-    /// When a critical alert that was refused for good, and that nobody has heard of, is sent again.
+    /// When a critical alert that was refused for good, and that nobody has heard of, is sent
+    /// again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) refused: Option<Refused>,
     /// When it is reviewed next: its alerts that are in doubt, or what was refused.
@@ -95,7 +101,8 @@ pub(crate) struct Group {
     /// The targets that are sent an alert only if none of the others has accepted it for this time.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) fallbacks: BTreeMap<TargetName, Duration>,
-    /// Boxed, because a node of the map has room for eleven values, and most groups have one or two targets.
+    /// Boxed, because a node of the map has room for eleven values, and most groups have one or two
+    /// targets.
     pub(crate) delivery_states: BTreeMap<TargetName, Box<DeliveryState>>,
     /// Firings of the last day, in the order in which they were received.
     pub(crate) history: Vec<Firing>,
@@ -134,7 +141,8 @@ impl Group {
         self.firing().filter(|alert| !alert.is_inhibited())
     }
 
-    /// Whether other alerts inhibit all that is known of the group, so that there is nothing to announce.
+    /// Whether other alerts inhibit all that is known of the group, so that there is nothing to
+    /// announce.
     pub(crate) fn is_inhibited(&self) -> bool {
         let is_relevant = |alert: &&TrackedAlert| alert.firing || !self.open;
         let mut relevant = self.alerts.iter().filter(is_relevant).peekable();
@@ -142,36 +150,53 @@ impl Group {
         all_known && relevant.peek().is_some() && relevant.all(TrackedAlert::is_inhibited)
     }
 
-    /// The highest severity that fires, without inhibited alerts if there are others. If no known alert fires, the highest that did.
+    /// The highest severity that fires, without inhibited alerts if there are others. If no known
+    /// alert fires, the highest that did.
     pub(crate) fn severity(&self) -> Severity {
         let highest = self.uninhibited().map(|alert| alert.severity).max();
-        highest.or_else(|| self.firing().map(|alert| alert.severity).max()).unwrap_or(self.peak_severity)
+        highest
+            .or_else(|| self.firing().map(|alert| alert.severity).max())
+            .unwrap_or(self.peak_severity)
     }
 
     /// The delivery state of a target; `None` if it belongs to an earlier episode.
     pub(crate) fn delivery_state(&self, target: &TargetName) -> Option<&DeliveryState> {
-        self.delivery_states.get(target).map(Box::as_ref).filter(|state| state.episode == self.episode)
+        self.delivery_states
+            .get(target)
+            .map(Box::as_ref)
+            .filter(|state| state.episode == self.episode)
     }
 
-    /// The delivery state of a target in this episode. One of an earlier episode is replaced by a new one.
+    /// The delivery state of a target in this episode. One of an earlier episode is replaced by a
+    /// new one.
     pub(crate) fn delivery_state_mut(&mut self, target: &TargetName) -> &mut DeliveryState {
         let episode = self.episode;
         let state = self.delivery_states.entry(target.clone()).or_default();
         if state.episode != episode {
-            **state = DeliveryState { episode, ..DeliveryState::default() };
+            **state = DeliveryState {
+                episode,
+                ..DeliveryState::default()
+            };
         }
         state
     }
 
-    /// Whether an attempt to send a message about this episode ended without an answer. The target must then be sent the end.
+    /// Whether an attempt to send a message about this episode ended without an answer. The target
+    /// must then be sent the end.
     pub(crate) fn may_have_reached(&self, target: &TargetName) -> bool {
-        self.delivery_state(target).is_some_and(|delivery| delivery.unknown_seed.is_some())
+        self.delivery_state(target)
+            .is_some_and(|delivery| delivery.unknown_seed.is_some())
     }
 
     /// The alerts that are new to a target that was sent the group up to `sent_revision`.
     pub(crate) fn unsent_alerts(&self, sent_revision: u64) -> Vec<AlertKey> {
-        let is_unsent = |alert: &&TrackedAlert| alert.fired_revision > sent_revision && !alert.announced_before;
-        self.alerts.iter().filter(is_unsent).map(|alert| alert.key.clone()).collect()
+        let is_unsent =
+            |alert: &&TrackedAlert| alert.fired_revision > sent_revision && !alert.announced_before;
+        self.alerts
+            .iter()
+            .filter(is_unsent)
+            .map(|alert| alert.key.clone())
+            .collect()
     }
 
     /// Records that an alert began to fire or ended.
@@ -186,7 +211,8 @@ impl Group {
         self.changed_at = at;
     }
 
-    /// Adds an entry to the timeline. At most `max_entries` are kept, the oldest are counted and removed.
+    /// Adds an entry to the timeline. At most `max_entries` are kept, the oldest are counted and
+    /// removed.
     pub(crate) fn add_to_timeline(&mut self, at: Timestamp, text: &str, max_entries: usize) {
         let text = text.chars().take(MAX_ENTRY_TEXT).collect();
         self.timeline.push(TimelineEntry { at, text });
@@ -198,10 +224,12 @@ impl Group {
 
     /// Whether a person works on all alerts that fire: none of them began later.
     pub(crate) fn is_acknowledged(&self) -> bool {
-        self.acknowledged_at.is_some_and(|at| self.firing().all(|alert| alert.changed_at <= at))
+        self.acknowledged_at
+            .is_some_and(|at| self.firing().all(|alert| alert.changed_at <= at))
     }
 
-    /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and makes no sound.
+    /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and
+    /// makes no sound.
     pub(crate) fn is_notice(&self) -> bool {
         self.source == OWN_SOURCE && self.peak_severity == Severity::Info
     }
@@ -213,12 +241,18 @@ impl Group {
 
     /// Whether it says that the partner does not answer. Each router sends that by itself.
     pub(crate) fn is_about_partner(&self) -> bool {
-        self.is_own() && self.alerts.iter().any(|alert| alert.labels.get("alertname") == Some(PARTNER_DOWN))
+        self.is_own()
+            && self
+                .alerts
+                .iter()
+                .any(|alert| alert.labels.get("alertname") == Some(PARTNER_DOWN))
     }
 
     /// The end of the quiet hours, if `at` is within them.
     pub(crate) fn quiet_until(&self, at: Timestamp, policy: &Policy) -> Option<Timestamp> {
-        self.quiet_hours.unwrap_or(policy.quiet_hours).end(at, &policy.zone)
+        self.quiet_hours
+            .unwrap_or(policy.quiet_hours)
+            .end(at, &policy.zone)
     }
 
     /// How long the episode lasted, or has lasted at `now`, by the sender's clock.
@@ -229,18 +263,31 @@ impl Group {
     /// When the first alert of the episode began to fire.
     pub(crate) fn started_at(&self) -> Timestamp {
         let started = self.alerts.iter().map(TrackedAlert::started_at);
-        started.chain(self.earliest_start_in_history()).min().unwrap_or(self.opened_at)
+        started
+            .chain(self.earliest_start_in_history())
+            .min()
+            .unwrap_or(self.opened_at)
     }
 
     /// When the last alert ended, if the episode is over.
     pub(crate) fn ended_at(&self) -> Option<Timestamp> {
         let closed_at = self.closed_at?;
-        self.alerts.iter().filter_map(|alert| alert.ended_at).max().or(Some(closed_at))
+        self.alerts
+            .iter()
+            .filter_map(|alert| alert.ended_at)
+            .max()
+            .or(Some(closed_at))
     }
 
     /// The last revision that every target was sent in full, without fallbacks.
     pub(crate) fn revision_sent_to_all(&self) -> u64 {
-        let regular = self.delivery_states.iter().filter(|(target, _)| !self.fallbacks.contains_key(target));
-        regular.map(|(_, state)| state.sent_revision).min().unwrap_or(0)
+        let regular = self
+            .delivery_states
+            .iter()
+            .filter(|(target, _)| !self.fallbacks.contains_key(target));
+        regular
+            .map(|(_, state)| state.sent_revision)
+            .min()
+            .unwrap_or(0)
     }
 }

@@ -1,5 +1,5 @@
-//! The groups by their id. A copy of this map shares the groups with it until they change, so a checkpoint can be made of the copy
-//! while the engine goes on.
+//! The groups by their id. A copy of this map shares the groups with it until they change, so a
+//! checkpoint can be made of the copy while the engine goes on.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,7 +27,9 @@ impl Groups {
     }
 
     pub(crate) fn get_key_value(&self, id: &GroupId) -> Option<(&GroupId, &Group)> {
-        self.0.get_key_value(id).map(|(id, group)| (id, group.as_ref()))
+        self.0
+            .get_key_value(id)
+            .map(|(id, group)| (id, group.as_ref()))
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
@@ -60,6 +62,11 @@ impl Serialize for Groups {
 impl<'de> Deserialize<'de> for Groups {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let groups = BTreeMap::<GroupId, Group>::deserialize(deserializer)?;
-        Ok(Self(groups.into_iter().map(|(id, group)| (id, Arc::new(group))).collect()))
+        Ok(Self(
+            groups
+                .into_iter()
+                .map(|(id, group)| (id, Arc::new(group)))
+                .collect(),
+        ))
     }
 }

@@ -1,5 +1,5 @@
-//! The Watchdog alerts of a sender, one for each Prometheus behind it. They show whether an alert can have ended because its
-//! Prometheus stopped.
+//! The Watchdog alerts of a sender, one for each Prometheus behind it. They show whether an alert
+//! can have ended because its Prometheus stopped.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -15,20 +15,25 @@ use crate::webhook::{Alert, Status};
 /// The external labels by which replicas of one Prometheus differ.
 pub(crate) const REPLICA_LABELS: [&str; 3] = ["replica", "prometheus_replica", "__replica__"];
 
-/// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of ten minutes or more.
+/// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of
+/// ten minutes or more.
 pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);
-/// How long the end of an alert without evidence waits in a pair. A machine that was frozen or cut off ends its alerts wrongly. The other
-/// Prometheus sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
+/// How long the end of an alert without evidence waits in a pair. A machine that was frozen or cut
+/// off ends its alerts wrongly. The other Prometheus sends them again within 75 seconds, and
+/// Alertmanager passes that on within 75 more.
 pub(crate) const SHARED_END_WAIT: Duration = Duration::from_secs(180);
-/// How long after its start Alertmanager may still lack an alert: Prometheus sends it within 75 seconds, and the router asks once a minute.
+/// How long after its start Alertmanager may still lack an alert: Prometheus sends it within 75
+/// seconds, and the router asks once a minute.
 const REFILLED_WITHIN: Duration = Duration::from_secs(180);
-/// The intervals of a frequent Watchdog alert. A shorter one is that between the copies of two Alertmanagers.
+/// The intervals of a frequent Watchdog alert. A shorter one is that between the copies of two
+/// Alertmanagers.
 pub(super) const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
 /// The most Watchdog alerts of one sender that are stored.
 const MAX_HEARTBEATS: usize = 16;
 /// A Watchdog alert that is overdue for this long was removed.
 const REMOVED_AFTER: Duration = Duration::from_secs(24 * 3600);
-/// Evidence that is older than known evidence by more than this is no late copy: the clock of Prometheus was set back.
+/// Evidence that is older than known evidence by more than this is no late copy: the clock of
+/// Prometheus was set back.
 const LATE_COPY: Duration = Duration::from_secs(15 * 60);
 
 /// Whether evidence of this time must not undo what is known.
@@ -55,7 +60,12 @@ impl Heartbeat {
     /// A Watchdog alert that arrived at `at`.
     pub(crate) fn new(watchdog: &Alert, report: Option<&Report<'_>>, at: Timestamp) -> Self {
         Self {
-            labels: PackedLabels::new(watchdog.labels.iter().map(|(name, value)| (name.as_str(), value.as_str()))),
+            labels: PackedLabels::new(
+                watchdog
+                    .labels
+                    .iter()
+                    .map(|(name, value)| (name.as_str(), value.as_str())),
+            ),
             started: report.map_or(watchdog.starts_at, |report| report.started),
             evaluated: report.map(|report| report.evaluated),
             arrived_at: at,
@@ -64,21 +74,29 @@ impl Heartbeat {
         }
     }
 
-    /// Whether it may come from the same Prometheus as an alert, or from a replica of it: their external labels agree.
+    /// Whether it may come from the same Prometheus as an alert, or from a replica of it: their
+    /// external labels agree.
     pub(crate) fn covers(&self, alert: &TrackedAlert) -> bool {
-        let is_external = |name: &str| !["alertname", "severity"].contains(&name) && !REPLICA_LABELS.contains(&name);
+        let is_external = |name: &str| {
+            !["alertname", "severity"].contains(&name) && !REPLICA_LABELS.contains(&name)
+        };
         let mut external = self.labels.iter().filter(|(name, _)| is_external(name));
         external.all(|(name, value)| alert.labels.get(name).is_none_or(|own| own == value))
     }
 
-    /// The new `back_at` when this Watchdog alert arrives after a gap. Alertmanager may have restarted in the gap, and may still lack
-    /// the other alerts. So the gap does not count towards the last [`REFILLED_WITHIN`] of the wait for [`LONG_ENOUGH`], unless that
-    /// last part had begun before the gap.
+    /// The new `back_at` when this Watchdog alert arrives after a gap. Alertmanager may have
+    /// restarted in the gap, and may still lack the other alerts. So the gap does not count towards
+    /// the last [`REFILLED_WITHIN`] of the wait for [`LONG_ENOUGH`], unless that last part had
+    /// begun before the gap.
     fn back_at_after_gap(&self, at: Timestamp) -> Option<Timestamp> {
         let back_at = self.back_at?;
         let most = LONG_ENOUGH.saturating_sub(REFILLED_WITHIN);
         let was_waiting = self.arrived_at.since(back_at) < most;
-        Some(if was_waiting { back_at.after(at.since(back_at).saturating_sub(most)) } else { back_at })
+        Some(if was_waiting {
+            back_at.after(at.since(back_at).saturating_sub(most))
+        } else {
+            back_at
+        })
     }
 
     /// Moves the times by the router's clock.
@@ -95,41 +113,67 @@ pub(crate) struct Heartbeats {
     all: Vec<(Heartbeat, bool)>,
     /// They arrive every few minutes, so it is possible to wait for the next.
     pub(crate) are_frequent: bool,
-    /// Two Prometheus may be behind one of them, so it does not show that the one runs that has dropped an alert.
+    /// Two Prometheus may be behind one of them, so it does not show that the one runs that has
+    /// dropped an alert.
     pub(crate) are_shared: bool,
 }
 
 impl Heartbeats {
     /// Whether the Prometheus of an alert has sent a Watchdog alert lately.
     pub(crate) fn watch(&self, alert: &TrackedAlert) -> bool {
-        self.all.iter().any(|(heartbeat, _)| heartbeat.covers(alert))
+        self.all
+            .iter()
+            .any(|(heartbeat, _)| heartbeat.covers(alert))
     }
 
     /// Whether that of this project's rules still arrives.
     pub(crate) fn show_rules(&self) -> bool {
-        self.all.iter().any(|(heartbeat, runs)| *runs && heartbeat.evaluated.is_some())
+        self.all
+            .iter()
+            .any(|(heartbeat, runs)| *runs && heartbeat.evaluated.is_some())
     }
 
-    /// Those of the Prometheus of an alert that still arrive. Only this project's shows a short restart, so it is preferred.
-    pub(crate) fn running<'a>(&'a self, alert: &'a TrackedAlert) -> impl Iterator<Item = &'a Heartbeat> {
-        let covering = || self.all.iter().filter(|(heartbeat, runs)| *runs && heartbeat.covers(alert));
+    /// Those of the Prometheus of an alert that still arrive. Only this project's shows a short
+    /// restart, so it is preferred.
+    pub(crate) fn running<'a>(
+        &'a self,
+        alert: &'a TrackedAlert,
+    ) -> impl Iterator<Item = &'a Heartbeat> {
+        let covering = || {
+            self.all
+                .iter()
+                .filter(|(heartbeat, runs)| *runs && heartbeat.covers(alert))
+        };
         let has_evidence = covering().any(|(heartbeat, _)| heartbeat.evaluated.is_some());
-        let preferred = covering().filter(move |(heartbeat, _)| heartbeat.evaluated.is_some() == has_evidence);
+        let preferred =
+            covering().filter(move |(heartbeat, _)| heartbeat.evaluated.is_some() == has_evidence);
         preferred.map(|(heartbeat, _)| heartbeat)
     }
 
     /// Whether a label tells one Prometheus from another that is no replica of it.
     pub(crate) fn is_external(&self, name: &str) -> bool {
-        !REPLICA_LABELS.contains(&name) && self.all.iter().any(|(heartbeat, _)| heartbeat.labels.get(name).is_some())
+        !REPLICA_LABELS.contains(&name)
+            && self
+                .all
+                .iter()
+                .any(|(heartbeat, _)| heartbeat.labels.get(name).is_some())
     }
 
     /// Those that run, and have done so since the alert began or for long enough.
-    pub(crate) fn steady<'a>(&'a self, alert: &'a TrackedAlert, at: Timestamp) -> impl Iterator<Item = &'a Heartbeat> {
+    pub(crate) fn steady<'a>(
+        &'a self,
+        alert: &'a TrackedAlert,
+        at: Timestamp,
+    ) -> impl Iterator<Item = &'a Heartbeat> {
         self.running(alert).filter(move |heartbeat| {
-            let ran_until = if self.are_frequent { heartbeat.arrived_at } else { at };
-            heartbeat
-                .back_at
-                .is_none_or(|back_at| alert.senders_start() >= back_at || ran_until.since(back_at) >= LONG_ENOUGH)
+            let ran_until = if self.are_frequent {
+                heartbeat.arrived_at
+            } else {
+                at
+            };
+            heartbeat.back_at.is_none_or(|back_at| {
+                alert.senders_start() >= back_at || ran_until.since(back_at) >= LONG_ENOUGH
+            })
         })
     }
 }
@@ -138,19 +182,31 @@ impl SenderState {
     /// Its Watchdog alerts at `at`.
     pub(crate) fn heartbeats(&self, policy: &Policy, at: Timestamp) -> Heartbeats {
         let timeout = self.watchdog_timeout(policy);
-        let recent = self.heartbeats.iter().filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
+        let recent = self
+            .heartbeats
+            .iter()
+            .filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
         let runs = |known: &Heartbeat| !known.has_ended && at.since(known.arrived_at) < timeout;
         let all = recent.map(|known| (known.clone(), runs(known))).collect();
-        Heartbeats { all, are_frequent: self.has_frequent_watchdog(), are_shared: policy.is_pair() }
+        Heartbeats {
+            all,
+            are_frequent: self.has_frequent_watchdog(),
+            are_shared: policy.is_pair(),
+        }
     }
 
     fn has_frequent_watchdog(&self) -> bool {
-        self.watchdog_intervals().any(|interval| FREQUENT.contains(&interval))
+        self.watchdog_intervals()
+            .any(|interval| FREQUENT.contains(&interval))
     }
 
     /// Whether this project's Watchdog alert has arrived, and no other.
     pub(crate) fn has_only_our_watchdog(&self) -> bool {
-        !self.heartbeats.is_empty() && self.heartbeats.iter().all(|heartbeat| heartbeat.evaluated.is_some())
+        !self.heartbeats.is_empty()
+            && self
+                .heartbeats
+                .iter()
+                .all(|heartbeat| heartbeat.evaluated.is_some())
     }
 
     /// Records a Watchdog alert, firing or resolved. Returns it if it fires and is no late copy.
@@ -164,29 +220,47 @@ impl SenderState {
         let timeout = self.watchdog_timeout(policy);
         let mut new = Heartbeat::new(watchdog, report, at);
         // Another project's Watchdog alert may have the same labels.
-        let is_same = |known: &Heartbeat| known.labels == new.labels && known.evaluated.is_some() == report.is_some();
+        let is_same = |known: &Heartbeat| {
+            known.labels == new.labels && known.evaluated.is_some() == report.is_some()
+        };
         if let Some(index) = self.heartbeats.iter().position(is_same) {
             let known = &self.heartbeats[index];
-            if new.evaluated.zip(known.evaluated).is_some_and(|(new, known)| is_outdated(new, known)) {
+            if new
+                .evaluated
+                .zip(known.evaluated)
+                .is_some_and(|(new, known)| is_outdated(new, known))
+            {
                 return None;
             }
             let was_away = known.has_ended || at.since(known.arrived_at) >= timeout;
             // Two Alertmanagers may disagree about the start.
             let has_restarted = new.started > known.started;
-            // Of two Prometheus, either may have sent it last, so a start may be noticed hours later.
-            let ran_ms = new.evaluated.filter(|_| policy.is_pair() && !was_away).map_or(0, |now| now.0 - new.started.0);
+            // Of two Prometheus, either may have sent it last, so a start may be noticed hours
+            // later.
+            let ran_ms = new
+                .evaluated
+                .filter(|_| policy.is_pair() && !was_away)
+                .map_or(0, |now| now.0 - new.started.0);
             new.back_at = if was_away || has_restarted {
-                known.back_at.filter(|_| ran_ms > 0).max(Some(at.shifted(-ran_ms)))
+                known
+                    .back_at
+                    .filter(|_| ran_ms > 0)
+                    .max(Some(at.shifted(-ran_ms)))
             } else if self.has_frequent_watchdog() && at.since(known.arrived_at) >= FREQUENT.end {
                 known.back_at_after_gap(at)
             } else {
                 known.back_at
             };
-            new.started = if was_away { new.started } else { new.started.max(known.started) };
+            new.started = if was_away {
+                new.started
+            } else {
+                new.started.max(known.started)
+            };
             self.heartbeats.remove(index);
         }
         self.heartbeats.push(new.clone());
-        self.heartbeats.drain(..self.heartbeats.len().saturating_sub(MAX_HEARTBEATS));
+        self.heartbeats
+            .drain(..self.heartbeats.len().saturating_sub(MAX_HEARTBEATS));
         (!new.has_ended).then_some(new)
     }
 }

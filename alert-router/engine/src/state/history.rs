@@ -1,4 +1,5 @@
-//! Earlier firings of a group's alerts. They are needed to recognise late copies, repeated firings and flapping.
+//! Earlier firings of a group's alerts. They are needed to recognise late copies, repeated firings
+//! and flapping.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -10,14 +11,16 @@ use crate::time::Timestamp;
 
 /// How long firings are kept.
 const DAY: Duration = Duration::from_secs(24 * 3600);
-/// An alert is flapping from this many firings within [`HOUR`] on. That firing is still announced at once.
+/// An alert is flapping from this many firings within [`HOUR`] on. That firing is still announced
+/// at once.
 const FLAPPING: usize = 4;
 const HOUR: Duration = Duration::from_secs(3600);
 /// How long a flapping alert must keep firing, or stay resolved, before it causes another message.
 const STABLE_FOR: Duration = Duration::from_secs(15 * 60);
 /// How long after the end of an alert a second Alertmanager may still deliver that it fires.
 const LATE_COPY: Duration = Duration::from_secs(600);
-/// How long a possible late copy is held back. The second Alertmanager sends the end at its next `group_interval`.
+/// How long a possible late copy is held back. The second Alertmanager sends the end at its next
+/// `group_interval`.
 const CORRECTION: Duration = Duration::from_secs(300);
 
 /// How often an alert fired within a day.
@@ -29,40 +32,60 @@ pub(crate) struct Repeats {
     pub(crate) first_received_at: Timestamp,
 }
 
-/// The history of a group by alert, so that each alert of a large webhook is found without a search.
+/// The history of a group by alert, so that each alert of a large webhook is found without a
+/// search.
 #[derive(Debug, Default)]
 pub(crate) struct HistoryByAlert(BTreeMap<u64, Vec<Firing>>);
 
 impl HistoryByAlert {
     fn firings(&self, fingerprint: &str) -> &[Firing] {
-        self.0.get(&alert_hash(fingerprint)).map_or(&[], Vec::as_slice)
+        self.0
+            .get(&alert_hash(fingerprint))
+            .map_or(&[], Vec::as_slice)
     }
 
     /// Whether this firing was received before.
     pub(crate) fn has_fired(&self, key: &AlertKey) -> bool {
-        self.firings(&key.fingerprint).iter().any(|firing| firing.starts_at == key.starts_at)
+        self.firings(&key.fingerprint)
+            .iter()
+            .any(|firing| firing.starts_at == key.starts_at)
     }
 
     /// How often an alert has fired.
     pub(crate) fn repeats(&self, fingerprint: &str) -> Repeats {
         let firings = self.firings(fingerprint);
-        let first_received_at = firings.first().map(|firing| firing.received_at).unwrap_or_default();
-        Repeats { count: firings.len(), first_received_at }
+        let first_received_at = firings
+            .first()
+            .map(|firing| firing.received_at)
+            .unwrap_or_default();
+        Repeats {
+            count: firings.len(),
+            first_received_at,
+        }
     }
 
     /// Whether an alert has fired so often within the last hour that it is flapping.
     fn is_flapping(&self, fingerprint: &str, at: Timestamp) -> bool {
-        let last_hour = self.firings(fingerprint).iter().filter(|firing| at.since(firing.received_at) < HOUR);
+        let last_hour = self
+            .firings(fingerprint)
+            .iter()
+            .filter(|firing| at.since(firing.received_at) < HOUR);
         last_hour.count() >= FLAPPING
     }
 
-    /// Until when a new message about a firing is held back: if it may be a late copy, or if the alert is flapping. `ended_at` is
-    /// when the end of the alert was received.
-    pub(crate) fn held_until(&self, key: &AlertKey, ended_at: Option<Timestamp>, at: Timestamp) -> Option<Timestamp> {
+    /// Until when a new message about a firing is held back: if it may be a late copy, or if the
+    /// alert is flapping. `ended_at` is when the end of the alert was received.
+    pub(crate) fn held_until(
+        &self,
+        key: &AlertKey,
+        ended_at: Option<Timestamp>,
+        at: Timestamp,
+    ) -> Option<Timestamp> {
         if ended_at.is_some_and(|ended_at| at.since(ended_at) < LATE_COPY) && self.has_fired(key) {
             return Some(at.after(CORRECTION));
         }
-        self.is_flapping(&key.fingerprint, at).then(|| at.after(STABLE_FOR))
+        self.is_flapping(&key.fingerprint, at)
+            .then(|| at.after(STABLE_FOR))
     }
 }
 
@@ -78,7 +101,9 @@ impl Group {
 
     /// The [`alert_hash`] and the start of each firing in the history, the oldest first.
     pub(crate) fn firings(&self) -> impl Iterator<Item = (u64, Timestamp)> {
-        self.history.iter().map(|firing| (firing.alert, firing.starts_at))
+        self.history
+            .iter()
+            .map(|firing| (firing.alert, firing.starts_at))
     }
 
     /// Adds firings to the history. At most `max_firings` are kept, the newest ones.
@@ -86,14 +111,21 @@ impl Group {
         if keys.is_empty() {
             return;
         }
-        let new =
-            |key: &AlertKey| Firing { alert: alert_hash(&key.fingerprint), starts_at: key.starts_at, received_at: at };
+        let new = |key: &AlertKey| Firing {
+            alert: alert_hash(&key.fingerprint),
+            starts_at: key.starts_at,
+            received_at: at,
+        };
         self.history.extend(keys.iter().map(new));
-        let expired = self.history.partition_point(|firing| at.since(firing.received_at) >= DAY);
+        let expired = self
+            .history
+            .partition_point(|firing| at.since(firing.received_at) >= DAY);
         let excess = self.history.len().saturating_sub(max_firings.max(1));
         self.history.drain(..expired.max(excess));
         let history = self.history_by_alert();
-        self.flapping |= keys.iter().any(|key| history.is_flapping(&key.fingerprint, at));
+        self.flapping |= keys
+            .iter()
+            .any(|key| history.is_flapping(&key.fingerprint, at));
     }
 
     /// Removes firings that no target will be sent.
@@ -101,19 +133,35 @@ impl Group {
         if keys.is_empty() {
             return;
         }
-        let removed: BTreeSet<_> = keys.iter().map(|key| (alert_hash(&key.fingerprint), key.starts_at)).collect();
-        self.history.retain(|firing| !removed.contains(&(firing.alert, firing.starts_at)));
+        let removed: BTreeSet<_> = keys
+            .iter()
+            .map(|key| (alert_hash(&key.fingerprint), key.starts_at))
+            .collect();
+        self.history
+            .retain(|firing| !removed.contains(&(firing.alert, firing.starts_at)));
     }
 
-    /// When the end of the episode may be announced: at once, or if an alert was flapping, once it has stayed resolved.
+    /// When the end of the episode may be announced: at once, or if an alert was flapping, once it
+    /// has stayed resolved.
     pub(crate) fn end_held_until(&self) -> Timestamp {
-        self.closed_at.filter(|_| self.flapping).map_or(Timestamp::default(), |closed_at| closed_at.after(STABLE_FOR))
+        self.closed_at
+            .filter(|_| self.flapping)
+            .map_or(Timestamp::default(), |closed_at| {
+                closed_at.after(STABLE_FOR)
+            })
     }
 
-    /// The earliest start of this episode's firings in the history. Some of them are no longer among the alerts.
+    /// The earliest start of this episode's firings in the history. Some of them are no longer
+    /// among the alerts.
     pub(crate) fn earliest_start_in_history(&self) -> Option<Timestamp> {
-        let episode = self.history.iter().filter(|firing| firing.received_at >= self.opened_at);
-        episode.map(|firing| firing.starts_at).filter(|starts_at| starts_at.0 > 0).min()
+        let episode = self
+            .history
+            .iter()
+            .filter(|firing| firing.received_at >= self.opened_at);
+        episode
+            .map(|firing| firing.starts_at)
+            .filter(|starts_at| starts_at.0 > 0)
+            .min()
     }
 
     /// Moves the times by the router's clock, which was changed by `by_ms` milliseconds.

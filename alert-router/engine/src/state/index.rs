@@ -1,4 +1,5 @@
-//! An index of the groups, so that no event has to look at all of them. It is derived from the groups and not saved.
+//! An index of the groups, so that no event has to look at all of them. It is derived from the
+//! groups and not saved.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,20 +61,35 @@ impl Unsent {
 }
 
 impl Index {
-    /// Adds a group. `unsent` contains the targets that must still be sent something, and when that may be. Returns whether the
-    /// group is finished.
-    pub(crate) fn add(&mut self, id: &GroupId, group: &Group, unsent: &[(TargetName, Timestamp)]) -> bool {
+    /// Adds a group. `unsent` contains the targets that must still be sent something, and when that
+    /// may be. Returns whether the group is finished.
+    pub(crate) fn add(
+        &mut self,
+        id: &GroupId,
+        group: &Group,
+        unsent: &[(TargetName, Timestamp)],
+    ) -> bool {
         if group.source == OWN_SOURCE {
             self.own_alerts.insert(id.clone());
         }
-        self.reviews.extend(group.review_at.map(|at| (at, id.clone())));
+        self.reviews
+            .extend(group.review_at.map(|at| (at, id.clone())));
         let all_sent = unsent.is_empty();
         for (target, ready_at) in unsent {
-            self.unsent.entry(target.clone()).or_default().add(id, *ready_at);
+            self.unsent
+                .entry(target.clone())
+                .or_default()
+                .add(id, *ready_at);
         }
-        self.by_labels.insert((labels_hash(&group.source, &group.receiver, &group.labels), id.clone()));
+        self.by_labels.insert((
+            labels_hash(&group.source, &group.receiver, &group.labels),
+            id.clone(),
+        ));
         if group.open {
-            self.by_lasting_labels.insert((lasting_hash(&group.source, &group.receiver, &group.labels), id.clone()));
+            self.by_lasting_labels.insert((
+                lasting_hash(&group.source, &group.receiver, &group.labels),
+                id.clone(),
+            ));
         }
         match (group.open, all_sent) {
             // The router's own alerts are not repeated, so they cannot become stale.
@@ -101,26 +117,49 @@ impl Index {
         if let Some(at) = group.review_at {
             self.reviews.remove(&(at, id.clone()));
         }
-        self.by_labels.remove(&(labels_hash(&group.source, &group.receiver, &group.labels), id.clone()));
-        self.by_lasting_labels.remove(&(lasting_hash(&group.source, &group.receiver, &group.labels), id.clone()));
+        self.by_labels.remove(&(
+            labels_hash(&group.source, &group.receiver, &group.labels),
+            id.clone(),
+        ));
+        self.by_lasting_labels.remove(&(
+            lasting_hash(&group.source, &group.receiver, &group.labels),
+            id.clone(),
+        ));
         self.firing.remove(&(group.last_webhook_at, id.clone()));
         self.closed_unsent.remove(&(closed_at(group), id.clone()));
         self.finished.remove(&(group.changed_at, id.clone()));
     }
 
     /// The groups of a sender with this receiver and these labels.
-    pub(crate) fn with_labels(&self, source: &str, receiver: &str, labels: &Labels) -> impl Iterator<Item = &GroupId> {
+    pub(crate) fn with_labels(
+        &self,
+        source: &str,
+        receiver: &str,
+        labels: &Labels,
+    ) -> impl Iterator<Item = &GroupId> {
         with_hash(&self.by_labels, labels_hash(source, receiver, labels))
     }
 
-    /// The open groups whose labels differ from these at most in those that change when a pod moves.
-    pub(crate) fn similar(&self, source: &str, receiver: &str, labels: &Labels) -> impl Iterator<Item = &GroupId> {
-        with_hash(&self.by_lasting_labels, lasting_hash(source, receiver, labels))
+    /// The open groups whose labels differ from these at most in those that change when a pod
+    /// moves.
+    pub(crate) fn similar(
+        &self,
+        source: &str,
+        receiver: &str,
+        labels: &Labels,
+    ) -> impl Iterator<Item = &GroupId> {
+        with_hash(
+            &self.by_lasting_labels,
+            lasting_hash(source, receiver, labels),
+        )
     }
 }
 
 fn with_hash(groups: &BTreeSet<(u64, GroupId)>, hash: u64) -> impl Iterator<Item = &GroupId> {
-    groups.range((hash, GroupId(String::new()))..).take_while(move |(found, _)| *found == hash).map(|(_, id)| id)
+    groups
+        .range((hash, GroupId(String::new()))..)
+        .take_while(move |(found, _)| *found == hash)
+        .map(|(_, id)| id)
 }
 
 fn closed_at(group: &Group) -> Timestamp {
@@ -128,11 +167,17 @@ fn closed_at(group: &Group) -> Timestamp {
 }
 
 fn labels_hash(source: &str, receiver: &str, labels: &Labels) -> u64 {
-    let pairs = labels.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]);
+    let pairs = labels
+        .iter()
+        .flat_map(|(name, value)| [name.as_str(), value.as_str()]);
     hash_number([source, receiver].into_iter().chain(pairs))
 }
 
 fn lasting_hash(source: &str, receiver: &str, labels: &Labels) -> u64 {
     let lasting = labels.iter().filter(|(name, _)| !may_change(name));
-    hash_number([source, receiver].into_iter().chain(lasting.flat_map(|(name, value)| [name.as_str(), value.as_str()])))
+    hash_number(
+        [source, receiver]
+            .into_iter()
+            .chain(lasting.flat_map(|(name, value)| [name.as_str(), value.as_str()])),
+    )
 }

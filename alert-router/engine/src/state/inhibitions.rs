@@ -1,7 +1,8 @@
-//! Which firing alerts inhibit which others. It is derived from the groups, like the index, and not saved.
+//! Which firing alerts inhibit which others. It is derived from the groups, like the index, and not
+//! saved.
 //!
-//! An alert is compared only with those that have the same values in the labels that a rule wants to be equal, so the cost does not
-//! depend on the number of all alerts.
+//! An alert is compared only with those that have the same values in the labels that a rule wants
+//! to be equal, so the cost does not depend on the number of all alerts.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,8 +16,8 @@ use crate::policy::{InhibitRule, Severity};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
 
-/// With `__start__`, how long before and after its cause an alert may begin. Kubernetes moves pods after five minutes, and the rules
-/// about them wait for up to 25 more.
+/// With `__start__`, how long before and after its cause an alert may begin. Kubernetes moves pods
+/// after five minutes, and the rules about them wait for up to 25 more.
 const BEFORE_CAUSE: Duration = Duration::from_secs(10 * 60);
 const AFTER_CAUSE: Duration = Duration::from_secs(30 * 60);
 
@@ -40,7 +41,8 @@ struct Entry {
     target_in: Vec<Bucket>,
     inhibited_by: Option<AlertRef>,
     inhibits: BTreeSet<AlertRef>,
-    /// The sender's last webhook did not contain it. It may have ended while it was silenced, which no webhook says.
+    /// The sender's last webhook did not contain it. It may have ended while it was silenced, which
+    /// no webhook says.
     absent: bool,
     /// Its annotation `nodes` when its buckets were found. Unlike a label, that can change.
     nodes: Option<Box<str>>,
@@ -48,7 +50,8 @@ struct Entry {
     follows_cluster: bool,
     /// It has no fresh data.
     in_doubt: bool,
-    /// It has had none for minutes. It must not hide the alert that says why, nor any other that has data.
+    /// It has had none for minutes. It must not hide the alert that says why, nor any other that
+    /// has data.
     unknown: bool,
 }
 
@@ -69,13 +72,21 @@ impl Bucket {
     /// Whether the rule lets one alert inhibit the other, by the times at which they began.
     fn allows(self, source: &AlertRef, target: &AlertRef) -> bool {
         let (cause, effect) = (source.key.starts_at, target.key.starts_at);
-        !self.compares_starts || (cause.since(effect) <= BEFORE_CAUSE && effect.since(cause) <= AFTER_CAUSE)
+        !self.compares_starts
+            || (cause.since(effect) <= BEFORE_CAUSE && effect.since(cause) <= AFTER_CAUSE)
     }
 
-    /// The buckets on the other side of the rule whose alerts inhibit, or are inhibited by, the alerts of this one.
+    /// The buckets on the other side of the rule whose alerts inhibit, or are inhibited by, the
+    /// alerts of this one.
     fn opposite(self) -> impl Iterator<Item = Self> {
         let is_paired = move |other: &bool| !(self.on_both_sides && *other);
-        [false, true].into_iter().filter(is_paired).map(move |on_both_sides| Self { on_both_sides, ..self })
+        [false, true]
+            .into_iter()
+            .filter(is_paired)
+            .map(move |on_both_sides| Self {
+                on_both_sides,
+                ..self
+            })
     }
 }
 
@@ -99,17 +110,27 @@ impl Inhibitions {
         inhibitions
     }
 
-    /// Adds the alerts of a group that began to fire after a revision, and those with `nodes` that were removed. Returns them.
-    pub(crate) fn add(&mut self, id: &GroupId, group: &Group, rules: &[InhibitRule], revision: u64) -> Vec<AlertRef> {
+    /// Adds the alerts of a group that began to fire after a revision, and those with `nodes` that
+    /// were removed. Returns them.
+    pub(crate) fn add(
+        &mut self,
+        id: &GroupId,
+        group: &Group,
+        rules: &[InhibitRule],
+        revision: u64,
+    ) -> Vec<AlertRef> {
         let mut added = Vec::new();
-        // Nothing inhibits the router's own alerts. That about the partner inhibits others by a rule that names it.
+        // Nothing inhibits the router's own alerts. That about the partner inhibits others by a
+        // rule that names it.
         let is_own = group.is_own();
         if !group.open || (is_own && !group.is_about_partner()) || rules.is_empty() {
             return added;
         }
         for alert in group.firing() {
-            let has_other_nodes =
-                || alert.annotations.get("nodes").is_some() && !self.alerts.contains_key(&alert_ref(id, alert));
+            let has_other_nodes = || {
+                alert.annotations.get("nodes").is_some()
+                    && !self.alerts.contains_key(&alert_ref(id, alert))
+            };
             if alert.fired_revision <= revision && !has_other_nodes() {
                 continue;
             }
@@ -131,10 +152,16 @@ impl Inhibitions {
 
     fn insert(&mut self, alert: &AlertRef, entry: Entry) {
         for bucket in &entry.source_in {
-            self.sources.entry(*bucket).or_default().insert((Reverse(entry.severity), alert.clone()));
+            self.sources
+                .entry(*bucket)
+                .or_default()
+                .insert((Reverse(entry.severity), alert.clone()));
         }
         for bucket in &entry.target_in {
-            self.free_targets.entry(*bucket).or_default().insert(alert.clone());
+            self.free_targets
+                .entry(*bucket)
+                .or_default()
+                .insert(alert.clone());
         }
         self.alerts.insert(alert.clone(), entry);
     }
@@ -146,17 +173,27 @@ impl Inhibitions {
             return Vec::new();
         }
         let firing = group.firing().filter(|_| group.open);
-        let firing: BTreeSet<_> = firing.map(|alert| (&alert.key, alert.annotations.get("nodes"))).collect();
-        let ended = known.into_iter().filter(|(alert, entry)| !firing.contains(&(&alert.key, entry.nodes.as_deref())));
+        let firing: BTreeSet<_> = firing
+            .map(|alert| (&alert.key, alert.annotations.get("nodes")))
+            .collect();
+        let ended = known
+            .into_iter()
+            .filter(|(alert, entry)| !firing.contains(&(&alert.key, entry.nodes.as_deref())));
         ended.map(|(alert, _)| alert.clone()).collect()
     }
 
     /// Removes an alert. Returns those that it inhibited.
     pub(crate) fn remove(&mut self, alert: &AlertRef) -> BTreeSet<AlertRef> {
         self.link(alert, None);
-        let Some(entry) = self.alerts.remove(alert) else { return BTreeSet::new() };
+        let Some(entry) = self.alerts.remove(alert) else {
+            return BTreeSet::new();
+        };
         for bucket in &entry.source_in {
-            remove_from(&mut self.sources, bucket, &(Reverse(entry.severity), alert.clone()));
+            remove_from(
+                &mut self.sources,
+                bucket,
+                &(Reverse(entry.severity), alert.clone()),
+            );
         }
         for bucket in &entry.target_in {
             remove_from(&mut self.free_targets, bucket, alert);
@@ -170,8 +207,11 @@ impl Inhibitions {
     /// Sets by which alert another one is inhibited. Returns whether that has changed.
     pub(crate) fn link(&mut self, alert: &AlertRef, source: Option<&AlertRef>) -> bool {
         let source = source.filter(|source| self.alerts.contains_key(source));
-        let follows_cluster = source.map(|source| self.rules(source, alert).any(|rule| rule.is_about_cluster));
-        let Some(entry) = self.alerts.get_mut(alert) else { return false };
+        let follows_cluster =
+            source.map(|source| self.rules(source, alert).any(|rule| rule.is_about_cluster));
+        let Some(entry) = self.alerts.get_mut(alert) else {
+            return false;
+        };
         entry.follows_cluster = follows_cluster.unwrap_or(entry.follows_cluster);
         if entry.inhibited_by.as_ref() == source {
             return false;
@@ -181,7 +221,10 @@ impl Inhibitions {
             if source.is_some() {
                 remove_from(&mut self.free_targets, &bucket, alert);
             } else {
-                self.free_targets.entry(bucket).or_default().insert(alert.clone());
+                self.free_targets
+                    .entry(bucket)
+                    .or_default()
+                    .insert(alert.clone());
             }
         }
         if let Some(before) = before.and_then(|before| self.alerts.get_mut(&before)) {
@@ -195,14 +238,16 @@ impl Inhibitions {
 
     /// Whether an alert is critical, and not inhibited by `source` so far.
     pub(crate) fn is_critical_and_new_to(&self, alert: &AlertRef, source: &AlertRef) -> bool {
-        self.alerts
-            .get(alert)
-            .is_some_and(|entry| entry.severity == Severity::Critical && entry.inhibited_by.as_ref() != Some(source))
+        self.alerts.get(alert).is_some_and(|entry| {
+            entry.severity == Severity::Critical && entry.inhibited_by.as_ref() != Some(source)
+        })
     }
 
     /// Whether other alerts can inhibit this one.
     pub(crate) fn is_target(&self, alert: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| !entry.target_in.is_empty())
+        self.alerts
+            .get(alert)
+            .is_some_and(|entry| !entry.target_in.is_empty())
     }
 
     /// Whether a rule lets `source` inhibit `target`.
@@ -212,27 +257,43 @@ impl Inhibitions {
 
     /// The buckets of the rules that do.
     fn rules(&self, source: &AlertRef, target: &AlertRef) -> impl Iterator<Item = Bucket> {
-        let of_source = self.alerts.get(source).map_or(&[][..], |entry| &entry.source_in);
-        let buckets = self.alerts.get(target).into_iter().flat_map(|entry| &entry.target_in);
+        let of_source = self
+            .alerts
+            .get(source)
+            .map_or(&[][..], |entry| &entry.source_in);
+        let buckets = self
+            .alerts
+            .get(target)
+            .into_iter()
+            .flat_map(|entry| &entry.target_in);
         buckets
             .flat_map(|bucket| bucket.opposite())
             .filter(move |bucket| of_source.contains(bucket) && bucket.allows(source, target))
     }
 
-    /// Whether an alert was due before another one and can inhibit it. Of two that explain each other, the first keeps its message.
+    /// Whether an alert was due before another one and can inhibit it. Of two that explain each
+    /// other, the first keeps its message.
     pub(crate) fn comes_before(&self, alert: &AlertRef, other: &AlertRef) -> bool {
-        let (Some(first), Some(second)) = (self.alerts.get(alert), self.alerts.get(other)) else { return false };
-        first.due < second.due && first.severity >= second.severity && self.may_inhibit(alert, other)
+        let (Some(first), Some(second)) = (self.alerts.get(alert), self.alerts.get(other)) else {
+            return false;
+        };
+        first.due < second.due
+            && first.severity >= second.severity
+            && self.may_inhibit(alert, other)
     }
 
     /// Whether the fault of a node or a cluster can inhibit this alert.
     pub(crate) fn may_follow_cluster(&self, alert: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| entry.target_in.iter().any(|bucket| bucket.is_about_cluster))
+        self.alerts
+            .get(alert)
+            .is_some_and(|entry| entry.target_in.iter().any(|bucket| bucket.is_about_cluster))
     }
 
     /// Whether it did until now. That is told once.
     pub(crate) fn take_followed_cluster(&mut self, alert: &AlertRef) -> bool {
-        self.alerts.get_mut(alert).is_some_and(|entry| std::mem::take(&mut entry.follows_cluster))
+        self.alerts
+            .get_mut(alert)
+            .is_some_and(|entry| std::mem::take(&mut entry.follows_cluster))
     }
 
     /// Whether the last webhook of its group lacked an alert.
@@ -242,29 +303,52 @@ impl Inhibitions {
 
     /// The alerts that this one can inhibit and that no other does.
     pub(crate) fn free_targets(&self, source: &AlertRef) -> impl Iterator<Item = &AlertRef> {
-        let buckets = self.alerts.get(source).into_iter().flat_map(|entry| &entry.source_in);
-        buckets.flat_map(|bucket| bucket.opposite()).filter_map(|bucket| self.free_targets.get(&bucket)).flatten()
+        let buckets = self
+            .alerts
+            .get(source)
+            .into_iter()
+            .flat_map(|entry| &entry.source_in);
+        buckets
+            .flat_map(|bucket| bucket.opposite())
+            .filter_map(|bucket| self.free_targets.get(&bucket))
+            .flatten()
     }
 
-    /// The alerts that can inhibit this one: first the one that does, then the most severe of each rule.
+    /// The alerts that can inhibit this one: first the one that does, then the most severe of each
+    /// rule.
     pub(crate) fn sources(&self, target: &AlertRef) -> impl Iterator<Item = &AlertRef> {
         // An iterator, so that a storm does not make a list of all sources for each alert.
         self.alerts.get(target).into_iter().flat_map(move |entry| {
             let buckets = entry.target_in.iter().flat_map(|bucket| bucket.opposite());
-            let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry.severity));
-            entry.inhibited_by.iter().chain(by_rules).filter(move |source| self.can_explain(source, target, entry))
+            let by_rules =
+                buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry.severity));
+            entry
+                .inhibited_by
+                .iter()
+                .chain(by_rules)
+                .filter(move |source| self.can_explain(source, target, entry))
         })
     }
 
-    /// The sources that one rule has for an alert. One that is less severe than the alert cannot inhibit it.
-    fn sources_in(&self, bucket: Bucket, target: &AlertRef, severity: Severity) -> impl Iterator<Item = &AlertRef> {
+    /// The sources that one rule has for an alert. One that is less severe than the alert cannot
+    /// inhibit it.
+    fn sources_in(
+        &self,
+        bucket: Bucket,
+        target: &AlertRef,
+        severity: Severity,
+    ) -> impl Iterator<Item = &AlertRef> {
         let sources = self.sources.get(&bucket).into_iter().flatten();
         let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
-        as_severe.map(|(_, source)| source).filter(move |source| bucket.allows(source, target))
+        as_severe
+            .map(|(_, source)| source)
+            .filter(move |source| bucket.allows(source, target))
     }
 
     fn can_explain(&self, source: &AlertRef, target: &AlertRef, of_target: &Entry) -> bool {
-        let Some(of_source) = self.alerts.get(source) else { return false };
+        let Some(of_source) = self.alerts.get(source) else {
+            return false;
+        };
         // An alert without data never inhibits an alert with data.
         if of_source.unknown && !of_target.in_doubt {
             return false;
@@ -277,7 +361,9 @@ impl Inhibitions {
     fn chain<'a>(&'a self, alert: &'a AlertRef) -> impl Iterator<Item = &'a AlertRef> {
         #[cfg(test)]
         tests::CHAINS.with(|chains| chains.set(chains.get() + 1));
-        std::iter::successors(Some(alert), |alert| self.alerts.get(alert)?.inhibited_by.as_ref())
+        std::iter::successors(Some(alert), |alert| {
+            self.alerts.get(alert)?.inhibited_by.as_ref()
+        })
     }
 
     /// The group whose message lists an inhibited alert. Without one the alert is not inhibited.
@@ -286,11 +372,21 @@ impl Inhibitions {
         self.chain(source).last().map(|root| &root.group)
     }
 
-    /// Records which alerts of a group the sender's last webhook contained. Returns the alerts that the changed ones inhibited.
+    /// Records which alerts of a group the sender's last webhook contained. Returns the alerts that
+    /// the changed ones inhibited.
     pub(crate) fn update_absent(&mut self, id: &GroupId, group: &Group) -> Vec<AlertRef> {
-        let absent: BTreeSet<&AlertKey> = group.firing().filter(|alert| alert.absent).map(|alert| &alert.key).collect();
-        let has_changed = |(alert, entry): &(&AlertRef, &Entry)| entry.absent != absent.contains(&alert.key);
-        let changed: Vec<AlertRef> = self.of_group(id).filter(has_changed).map(|(alert, _)| alert.clone()).collect();
+        let absent: BTreeSet<&AlertKey> = group
+            .firing()
+            .filter(|alert| alert.absent)
+            .map(|alert| &alert.key)
+            .collect();
+        let has_changed =
+            |(alert, entry): &(&AlertRef, &Entry)| entry.absent != absent.contains(&alert.key);
+        let changed: Vec<AlertRef> = self
+            .of_group(id)
+            .filter(has_changed)
+            .map(|(alert, _)| alert.clone())
+            .collect();
         let mut inhibited = Vec::new();
         for alert in changed {
             if let Some(entry) = self.alerts.get_mut(&alert) {
@@ -301,14 +397,20 @@ impl Inhibitions {
         inhibited
     }
 
-    /// Records which alerts of a group have no fresh data. Returns the alerts for which that may change what inhibits them.
+    /// Records which alerts of a group have no fresh data. Returns the alerts for which that may
+    /// change what inhibits them.
     pub(crate) fn update_doubts(&mut self, id: &GroupId, group: &Group) -> Vec<AlertRef> {
         let mut affected = Vec::new();
         for firing in group.firing().filter(|alert| alert.certainty.is_some()) {
             let alert = alert_ref(id, firing);
-            let Some(entry) = self.alerts.get_mut(&alert) else { continue };
+            let Some(entry) = self.alerts.get_mut(&alert) else {
+                continue;
+            };
             entry.in_doubt = firing.doubt().is_some();
-            match (std::mem::replace(&mut entry.unknown, firing.is_unknown()), firing.is_unknown()) {
+            match (
+                std::mem::replace(&mut entry.unknown, firing.is_unknown()),
+                firing.is_unknown(),
+            ) {
                 (false, true) => affected.extend(entry.inhibits.iter().cloned()),
                 (true, false) => affected.extend(self.free_targets(&alert).cloned()),
                 _ => {}
@@ -317,9 +419,12 @@ impl Inhibitions {
         affected
     }
 
-    /// Whether an alert has no fresh data, and `source` inhibits it. Nothing new is known about it then, so that stays.
+    /// Whether an alert has no fresh data, and `source` inhibits it. Nothing new is known about it
+    /// then, so that stays.
     pub(crate) fn is_in_doubt_under(&self, alert: &AlertRef, source: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| entry.in_doubt && entry.inhibited_by.as_ref() == Some(source))
+        self.alerts
+            .get(alert)
+            .is_some_and(|entry| entry.in_doubt && entry.inhibited_by.as_ref() == Some(source))
     }
 
     /// The alerts that those of a group inhibit.
@@ -329,26 +434,39 @@ impl Inhibitions {
 
     /// Whether an alert is critical.
     pub(crate) fn is_critical(&self, alert: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| entry.severity == Severity::Critical)
+        self.alerts
+            .get(alert)
+            .is_some_and(|entry| entry.severity == Severity::Critical)
     }
 
     /// The alerts of a group that others inhibit.
     pub(crate) fn inhibited(&self, id: &GroupId) -> impl Iterator<Item = &AlertRef> {
-        self.of_group(id).filter(|(_, entry)| entry.inhibited_by.is_some()).map(|(alert, _)| alert)
+        self.of_group(id)
+            .filter(|(_, entry)| entry.inhibited_by.is_some())
+            .map(|(alert, _)| alert)
     }
 
     /// Whether this alert inhibits others.
     pub(crate) fn is_source(&self, alert: &AlertRef) -> bool {
-        self.alerts.get(alert).is_some_and(|entry| !entry.inhibits.is_empty())
+        self.alerts
+            .get(alert)
+            .is_some_and(|entry| !entry.inhibits.is_empty())
     }
 
     /// The alerts of other groups that the message of a group lists.
     pub(crate) fn listed(&self, id: &GroupId) -> BTreeSet<&AlertRef> {
-        let roots = self.of_group(id).filter(|(_, entry)| entry.inhibited_by.is_none());
+        let roots = self
+            .of_group(id)
+            .filter(|(_, entry)| entry.inhibited_by.is_none());
         let mut pending: Vec<&AlertRef> = roots.flat_map(|(_, entry)| &entry.inhibits).collect();
         let mut listed = BTreeSet::new();
         while let Some(alert) = pending.pop() {
-            pending.extend(self.alerts.get(alert).into_iter().flat_map(|entry| &entry.inhibits));
+            pending.extend(
+                self.alerts
+                    .get(alert)
+                    .into_iter()
+                    .flat_map(|entry| &entry.inhibits),
+            );
             listed.insert(alert);
         }
         listed.retain(|alert| alert.group != *id);
@@ -356,22 +474,37 @@ impl Inhibitions {
     }
 
     fn of_group(&self, id: &GroupId) -> impl Iterator<Item = (&AlertRef, &Entry)> {
-        let first = AlertRef { group: id.clone(), key: AlertKey::first() };
-        self.alerts.range(first..).take_while(move |(alert, _)| alert.group == *id)
+        let first = AlertRef {
+            group: id.clone(),
+            key: AlertKey::first(),
+        };
+        self.alerts
+            .range(first..)
+            .take_while(move |(alert, _)| alert.group == *id)
     }
 }
 
 impl Entry {
     fn new(alert: &TrackedAlert, rules: &[(usize, &InhibitRule)]) -> Self {
         let (in_doubt, unknown) = (alert.doubt().is_some(), alert.is_unknown());
-        let mut entry = Self { severity: alert.severity, absent: alert.absent, in_doubt, unknown, ..Self::default() };
+        let mut entry = Self {
+            severity: alert.severity,
+            absent: alert.absent,
+            in_doubt,
+            unknown,
+            ..Self::default()
+        };
         if rules.is_empty() {
             return entry;
         }
         entry.due = alert.key.starts_at.after(nodes::head_start(alert));
         entry.nodes = alert.annotations.get("nodes").map(Box::from);
         let (mut labels, nodes) = (alert.labels.to_labels(), nodes::short_names(alert));
-        for node in nodes.iter().map(String::as_str).chain(nodes.is_empty().then_some("")) {
+        for node in nodes
+            .iter()
+            .map(String::as_str)
+            .chain(nodes.is_empty().then_some(""))
+        {
             InhibitRule::name_node(&mut labels, node);
             entry.add_buckets(&labels, rules, nodes.len() > 1);
         }
@@ -379,7 +512,12 @@ impl Entry {
     }
 
     /// An alert about several nodes explains those about each, but none of them explains it.
-    fn add_buckets(&mut self, labels: &Labels, rules: &[(usize, &InhibitRule)], has_more_nodes: bool) {
+    fn add_buckets(
+        &mut self,
+        labels: &Labels,
+        rules: &[(usize, &InhibitRule)],
+        has_more_nodes: bool,
+    ) {
         for (index, rule) in rules {
             let sides = rule.sides(labels);
             let bucket = Bucket {
@@ -392,7 +530,9 @@ impl Entry {
             if sides.source && !self.source_in.contains(&bucket) {
                 self.source_in.push(bucket);
             }
-            if sides.target && !(self.target_in.contains(&bucket) || (has_more_nodes && rule.compares_nodes())) {
+            if sides.target
+                && !(self.target_in.contains(&bucket) || (has_more_nodes && rule.compares_nodes()))
+            {
                 self.target_in.push(bucket);
             }
         }
@@ -401,7 +541,10 @@ impl Entry {
 
 /// The reference to an alert of a group.
 fn alert_ref(id: &GroupId, alert: &TrackedAlert) -> AlertRef {
-    AlertRef { group: id.clone(), key: alert.key.clone() }
+    AlertRef {
+        group: id.clone(),
+        key: alert.key.clone(),
+    }
 }
 
 /// Removes a value from a bucket, and the bucket if it is empty then.
@@ -428,12 +571,23 @@ mod tests {
     }
 
     fn alert(number: usize, severity: &str) -> Alert {
-        let labels = [("alertname", "Down"), ("severity", severity), ("host", &format!("h{}", number % 100))];
-        let labels = labels.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-        Alert { labels, fingerprint: format!("{severity}{number}"), ..Alert::default() }
+        let labels = [
+            ("alertname", "Down"),
+            ("severity", severity),
+            ("host", &format!("h{}", number % 100)),
+        ];
+        let labels = labels
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .into();
+        Alert {
+            labels,
+            fingerprint: format!("{severity}{number}"),
+            ..Alert::default()
+        }
     }
 
-    /// Applies a storm of critical alerts and as many warnings, in groups of 100, and its end. Returns how many alerts were tried.
+    /// Applies a storm of critical alerts and as many warnings, in groups of 100, and its end.
+    /// Returns how many alerts were tried.
     fn tried(groups: usize, equal: &[&str]) -> usize {
         let matchers = |text| vec![Matcher::parse(text).unwrap()];
         let rule = InhibitRule {
@@ -441,14 +595,31 @@ mod tests {
             target_matchers: matchers("severity=~warning|critical"),
             equal: equal.iter().map(|name| (*name).to_owned()).collect(),
         };
-        let mut engine = Engine::new(Policy { inhibit_rules: vec![rule], ..Policy::default() });
+        let mut engine = Engine::new(Policy {
+            inhibit_rules: vec![rule],
+            ..Policy::default()
+        });
         CHAINS.with(|chains| chains.set(0));
         for status in [crate::Status::Firing, crate::Status::Resolved] {
-            for (severity, group) in (0..groups).flat_map(|group| [("warning", group), ("critical", group)]) {
-                let alerts = (0..100).map(|number| Alert { status, ..alert(group * 100 + number, severity) }).collect();
-                let webhook =
-                    Box::new(Webhook { group_key: format!("{severity}{group}"), alerts, ..Webhook::default() });
-                let event = Event::Received { source: "am".to_owned(), delivery: DeliveryId::default(), webhook };
+            for (severity, group) in
+                (0..groups).flat_map(|group| [("warning", group), ("critical", group)])
+            {
+                let alerts = (0..100)
+                    .map(|number| Alert {
+                        status,
+                        ..alert(group * 100 + number, severity)
+                    })
+                    .collect();
+                let webhook = Box::new(Webhook {
+                    group_key: format!("{severity}{group}"),
+                    alerts,
+                    ..Webhook::default()
+                });
+                let event = Event::Received {
+                    source: "am".to_owned(),
+                    delivery: DeliveryId::default(),
+                    webhook,
+                };
                 engine.apply(Timestamp::from_secs(60), &event);
             }
         }
@@ -460,7 +631,10 @@ mod tests {
     fn the_cost_does_not_grow_with_the_square_of_the_number_of_alerts() {
         for equal in [&["host"][..], &[]] {
             let (few, many) = (tried(5, equal), tried(20, equal));
-            assert!(few > 1000 && many < 7 * few, "{few} and {many} with {equal:?}");
+            assert!(
+                few > 1000 && many < 7 * few,
+                "{few} and {many} with {equal:?}"
+            );
         }
     }
 }

@@ -1,7 +1,9 @@
-//! The engine's state: the alerts of each group, and what each target was sent about them. Data only, with its checkpoint.
+//! The engine's state: the alerts of each group, and what each target was sent about them. Data
+//! only, with its checkpoint.
 //!
-//! [`group`] contains the alerts of a group, [`target`] the state of a target and of its deliveries. `apply` changes the state,
-//! `plan` decides what to send next, `render` makes the messages.
+//! [`group`] contains the alerts of a group, [`target`] the state of a target and of its
+//! deliveries. `apply` changes the state, `plan` decides what to send next, `render` makes the
+//! messages.
 
 pub(crate) mod certainty;
 pub(crate) mod ended;
@@ -61,14 +63,16 @@ pub(crate) struct State {
     pub(crate) started_at: Timestamp,
     /// A new group was refused because the table is full, and there has been no room since.
     pub(crate) table_full: bool,
-    /// Alerts can be unknown. Not so while the events of a release that believed every end are replayed.
+    /// Alerts can be unknown. Not so while the events of a release that believed every end are
+    /// replayed.
     #[serde(default)]
     pub(crate) knows_unknown: bool,
-    /// A warning that joins a group gets a message, and an alert outlasts its exporter's pod. Not so in the state and the events of
-    /// an earlier release.
+    /// A warning that joins a group gets a message, and an alert outlasts its exporter's pod. Not
+    /// so in the state and the events of an earlier release.
     #[serde(default)]
     pub(crate) names_warnings: bool,
-    /// The end of an alert without evidence waits until Prometheus has said whether its scrape target is up.
+    /// The end of an alert without evidence waits until Prometheus has said whether its scrape
+    /// target is up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) asks_prometheus: bool,
     /// The targets whose reactions are read.
@@ -85,7 +89,8 @@ pub(crate) struct State {
     pub(crate) inhibitions: Inhibitions,
 }
 
-/// The source of the router's own alerts. No sender can have this name, because names contain no space.
+/// The source of the router's own alerts. No sender can have this name, because names contain no
+/// space.
 pub(crate) const OWN_SOURCE: &str = "alert router";
 
 /// The state of a sender.
@@ -98,7 +103,8 @@ pub(crate) struct SenderState {
     pub(crate) watchdogs: Vec<Timestamp>,
     /// There is an alert about its silence.
     pub(crate) silent: bool,
-    /// Since when only Watchdog alerts of other projects arrive, although this project's is expected.
+    /// Since when only Watchdog alerts of other projects arrive, although this project's is
+    /// expected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) without_rules_since: Option<Timestamp>,
     /// Its receivers that send to this router.
@@ -120,9 +126,11 @@ pub(crate) struct SilenceTimeout {
     pub(crate) expires_at: Timestamp,
 }
 
-/// From so many arrivals the interval of a Watchdog alert is learned. For a frequent one, two are enough.
+/// From so many arrivals the interval of a Watchdog alert is learned. For a frequent one, two are
+/// enough.
 const WATCHDOGS: usize = 4;
-/// The interval until it is learned: the longest one that is common, that of the Helm chart kube-prometheus-stack.
+/// The interval until it is learned: the longest one that is common, that of the Helm chart
+/// kube-prometheus-stack.
 const USUAL_INTERVAL: Duration = Duration::from_secs(12 * 3600);
 /// So many intervals may pass without a Watchdog alert, unless the policy says how long.
 const MISSED: u32 = 3;
@@ -133,7 +141,9 @@ impl SenderState {
     /// Remembers a receiver, unless there are many already.
     pub(crate) fn record_receiver(&mut self, receiver: &str) {
         const MAX_RECEIVERS: usize = 8;
-        if self.receivers.len() < MAX_RECEIVERS && !self.receivers.iter().any(|known| known == receiver) {
+        if self.receivers.len() < MAX_RECEIVERS
+            && !self.receivers.iter().any(|known| known == receiver)
+        {
             self.receivers.push(receiver.to_owned());
         }
     }
@@ -146,32 +156,56 @@ impl SenderState {
     }
 
     fn watchdog_intervals(&self) -> impl Iterator<Item = Duration> {
-        self.watchdogs.iter().zip(self.watchdogs.iter().skip(1)).map(|(one, next)| next.since(*one))
+        self.watchdogs
+            .iter()
+            .zip(self.watchdogs.iter().skip(1))
+            .map(|(one, next)| next.since(*one))
     }
 
-    /// How long the Watchdog alert may be missing. One that arrives every minute is missed sooner than one that is repeated twice
-    /// a day. The longest of the last intervals counts, because two Alertmanagers may send copies shortly after one another.
+    /// How long the Watchdog alert may be missing. One that arrives every minute is missed sooner
+    /// than one that is repeated twice a day. The longest of the last intervals counts, because two
+    /// Alertmanagers may send copies shortly after one another.
     fn watchdog_timeout(&self, policy: &Policy) -> Duration {
-        // Two alerts that begin one after the other may be a minute apart, however seldom they are repeated.
-        let is_frequent = |interval: &Duration| self.heartbeats.len() == 1 && heartbeat::FREQUENT.contains(interval);
-        let is_learned = |interval: &Duration| self.watchdogs.len() == WATCHDOGS || is_frequent(interval);
-        let interval = self.watchdog_intervals().max().filter(is_learned).unwrap_or(USUAL_INTERVAL);
-        policy.watchdog_after.unwrap_or((interval * MISSED).max(SHORTEST_SILENCE))
+        // Two alerts that begin one after the other may be a minute apart, however seldom they are
+        // repeated.
+        let is_frequent = |interval: &Duration| {
+            self.heartbeats.len() == 1 && heartbeat::FREQUENT.contains(interval)
+        };
+        let is_learned =
+            |interval: &Duration| self.watchdogs.len() == WATCHDOGS || is_frequent(interval);
+        let interval = self
+            .watchdog_intervals()
+            .max()
+            .filter(is_learned)
+            .unwrap_or(USUAL_INTERVAL);
+        policy
+            .watchdog_after
+            .unwrap_or((interval * MISSED).max(SHORTEST_SILENCE))
     }
 
-    /// The timeouts that apply to the sender `name`: for any webhook, and for its Watchdog alert. They start anew when the router
-    /// does, which could not receive anything before.
+    /// The timeouts that apply to the sender `name`: for any webhook, and for its Watchdog alert.
+    /// They start anew when the router does, which could not receive anything before.
     pub(crate) fn silence_timeouts(
         &self,
         name: &str,
         policy: &Policy,
         started_at: Timestamp,
     ) -> impl Iterator<Item = SilenceTimeout> {
-        let webhook = policy.silent_after.get(name).map(|timeout| (self.last_webhook_at, *timeout));
-        let last = self.watchdogs.last().copied().or(policy.awaits_watchdog(name).then_some(started_at));
+        let webhook = policy
+            .silent_after
+            .get(name)
+            .map(|timeout| (self.last_webhook_at, *timeout));
+        let last = self
+            .watchdogs
+            .last()
+            .copied()
+            .or(policy.awaits_watchdog(name).then_some(started_at));
         let watchdog = last.map(|last| (last, self.watchdog_timeout(policy)));
         let timeouts = webhook.into_iter().chain(watchdog);
-        timeouts.map(move |(since, timeout)| SilenceTimeout { since, expires_at: since.max(started_at).after(timeout) })
+        timeouts.map(move |(since, timeout)| SilenceTimeout {
+            since,
+            expires_at: since.max(started_at).after(timeout),
+        })
     }
 
     /// Since when the sender is silent; `None` if no timeout has expired at `at`.
@@ -182,7 +216,9 @@ impl SenderState {
         policy: &Policy,
         started_at: Timestamp,
     ) -> Option<Timestamp> {
-        let expired = self.silence_timeouts(name, policy, started_at).filter(|timeout| timeout.expires_at <= at);
+        let expired = self
+            .silence_timeouts(name, policy, started_at)
+            .filter(|timeout| timeout.expires_at <= at);
         expired.map(|timeout| timeout.since).min()
     }
 }
@@ -190,13 +226,22 @@ impl SenderState {
 impl State {
     /// The attempts that were started and have no outcome yet.
     pub(crate) fn in_flight(&self) -> Vec<AttemptId> {
-        let in_flight = self.target_states.values().filter_map(|state| state.in_flight.as_ref());
-        in_flight.map(|notification| notification.attempt.clone()).collect()
+        let in_flight = self
+            .target_states
+            .values()
+            .filter_map(|state| state.in_flight.as_ref());
+        in_flight
+            .map(|notification| notification.attempt.clone())
+            .collect()
     }
 
     /// The open groups that say that a partner does not answer.
     pub(crate) fn alerts_about_partner(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
-        let own = self.index.own_alerts.iter().filter_map(|id| self.groups.get_key_value(id));
+        let own = self
+            .index
+            .own_alerts
+            .iter()
+            .filter_map(|id| self.groups.get_key_value(id));
         own.filter(|(_, group)| group.open && group.is_about_partner())
     }
 
@@ -204,15 +249,28 @@ impl State {
         self.alerts_about_partner().next().is_some()
     }
 
-    /// The groups about which `target` must still be sent something, and when that may be. The earliest come first.
-    pub(crate) fn unsent(&self, target: &TargetName) -> impl Iterator<Item = (Timestamp, &GroupId, &Group)> {
-        let unsent = self.index.unsent.get(target).into_iter().flat_map(index::Unsent::in_order);
-        unsent.filter_map(|(ready_at, id)| self.groups.get_key_value(id).map(|(id, group)| (ready_at, id, group)))
+    /// The groups about which `target` must still be sent something, and when that may be. The
+    /// earliest come first.
+    pub(crate) fn unsent(
+        &self,
+        target: &TargetName,
+    ) -> impl Iterator<Item = (Timestamp, &GroupId, &Group)> {
+        let unsent = self
+            .index
+            .unsent
+            .get(target)
+            .into_iter()
+            .flat_map(index::Unsent::in_order);
+        unsent.filter_map(|(ready_at, id)| {
+            self.groups
+                .get_key_value(id)
+                .map(|(id, group)| (ready_at, id, group))
+        })
     }
 }
 
-/// The version of a checkpoint. Increase it if the state changes its shape, and convert the checkpoints of all releases when they are
-/// read. A new field with a default does not need it.
+/// The version of a checkpoint. Increase it if the state changes its shape, and convert the
+/// checkpoints of all releases when they are read. A new field with a default does not need it.
 pub const CHECKPOINT_VERSION: u32 = 4;
 
 /// Why a checkpoint cannot be used.
@@ -248,9 +306,16 @@ struct StateOnly {
 }
 
 impl State {
-    /// Writes the whole state as JSON, which a person can read. Only the writer can fail: all maps of the state have text keys.
+    /// Writes the whole state as JSON, which a person can read. Only the writer can fail: all maps
+    /// of the state have text keys.
     pub(crate) fn write(&self, to: impl std::io::Write) -> std::io::Result<()> {
-        Ok(serde_json::to_writer(to, &Checkpoint { version: CHECKPOINT_VERSION, state: self })?)
+        Ok(serde_json::to_writer(
+            to,
+            &Checkpoint {
+                version: CHECKPOINT_VERSION,
+                state: self,
+            },
+        )?)
     }
 
     /// A copy of what [`State::write`] writes. No group is copied.
@@ -281,7 +346,10 @@ impl State {
         }
         let VersionOnly { version } = serde_json::from_slice(bytes)?;
         if version != CHECKPOINT_VERSION {
-            return Err(RestoreError::Version { found: version, expected: CHECKPOINT_VERSION });
+            return Err(RestoreError::Version {
+                found: version,
+                expected: CHECKPOINT_VERSION,
+            });
         }
         let StateOnly { state } = serde_json::from_slice(bytes)?;
         Ok(state)

@@ -8,13 +8,16 @@ use crate::chain::ChainBreak;
 use crate::policy::Policy;
 use crate::time::Timestamp;
 
-/// The most that one finding adds. The router did not run during the rest of a longer gap, so the chain may have worked.
+/// The most that one finding adds. The router did not run during the rest of a longer gap, so the
+/// chain may have worked.
 const MAX_STEP: Duration = Duration::from_secs(60);
-/// How long the Watchdog alert may be missing in Alertmanager, which has kept it for up to four minutes before.
+/// How long the Watchdog alert may be missing in Alertmanager, which has kept it for up to four
+/// minutes before.
 const WITHOUT_WATCHDOG: Duration = Duration::from_secs(5 * 60);
 /// How long Alertmanager may be away. Its machine may be a server that takes minutes to reboot.
 const WITHOUT_ALERTMANAGER: Duration = Duration::from_secs(8 * 60);
-/// The limits for `watchdog_after` in place of those two. A longer one is meant for a Watchdog alert that is seldom repeated.
+/// The limits for `watchdog_after` in place of those two. A longer one is meant for a Watchdog
+/// alert that is seldom repeated.
 const PATIENCE: (Duration, Duration) = (Duration::from_secs(3 * 60), Duration::from_secs(15 * 60));
 /// The break began about so long before it was first found.
 const UNNOTICED: Duration = Duration::from_secs(30);
@@ -40,7 +43,15 @@ pub(crate) struct Outage {
 impl Outage {
     pub(crate) fn new(sender: &str, cause: ChainBreak, at: Timestamp) -> Self {
         let (sender, seen_for) = (sender.to_owned(), UNNOTICED);
-        Self { sender, cause, since: at, found_at: at, seen_for, lacked_alertmanager: false, is_certain: false }
+        Self {
+            sender,
+            cause,
+            since: at,
+            found_at: at,
+            seen_for,
+            lacked_alertmanager: false,
+            is_certain: false,
+        }
     }
 
     /// Adds a finding.
@@ -48,8 +59,14 @@ impl Outage {
         self.seen_for += at.since(self.found_at).min(MAX_STEP);
         (self.cause, self.found_at) = (cause, at);
         self.lacked_alertmanager |= cause == ChainBreak::AlertmanagerDown;
-        let usual = if self.lacked_alertmanager { WITHOUT_ALERTMANAGER } else { WITHOUT_WATCHDOG };
-        let patience = policy.watchdog_after.map_or(usual, |after| after.clamp(PATIENCE.0, PATIENCE.1));
+        let usual = if self.lacked_alertmanager {
+            WITHOUT_ALERTMANAGER
+        } else {
+            WITHOUT_WATCHDOG
+        };
+        let patience = policy
+            .watchdog_after
+            .map_or(usual, |after| after.clamp(PATIENCE.0, PATIENCE.1));
         self.is_certain |= self.seen_for >= patience;
     }
 }

@@ -28,7 +28,13 @@ impl PartnerState {
     pub(crate) fn is_news(&self, host: &str, order: MaintenanceOrder) -> bool {
         match self.orders.get(host) {
             Some(known) => known.version < order.version,
-            None => self.orders.len() < MAX_ORDERS || self.orders.values().any(|known| known.version < order.version),
+            None => {
+                self.orders.len() < MAX_ORDERS
+                    || self
+                        .orders
+                        .values()
+                        .any(|known| known.version < order.version)
+            }
         }
     }
 
@@ -36,7 +42,11 @@ impl PartnerState {
     pub(crate) fn record(&mut self, host: &str, order: MaintenanceOrder) {
         self.orders.insert(host.to_owned(), order);
         if self.orders.len() > MAX_ORDERS {
-            let oldest = self.orders.iter().min_by_key(|(_, order)| order.version).map(|(host, _)| host.clone());
+            let oldest = self
+                .orders
+                .iter()
+                .min_by_key(|(_, order)| order.version)
+                .map(|(host, _)| host.clone());
             self.orders.remove(&oldest.unwrap_or_default());
         }
     }

@@ -1,5 +1,5 @@
-//! Which inhibit rules may concern the alerts of a name. Finding that out takes a regular expression for many a rule, and most names
-//! come again.
+//! Which inhibit rules may concern the alerts of a name. Finding that out takes a regular
+//! expression for many a rule, and most names come again.
 
 use std::collections::BTreeMap;
 
@@ -15,16 +15,30 @@ const MAX_NAME: usize = 128;
 pub(super) struct RulesByName(BTreeMap<String, Vec<usize>>);
 
 impl RulesByName {
-    pub(super) fn find<'a>(&mut self, name: &str, rules: &'a [InhibitRule]) -> Vec<(usize, &'a InhibitRule)> {
+    pub(super) fn find<'a>(
+        &mut self,
+        name: &str,
+        rules: &'a [InhibitRule],
+    ) -> Vec<(usize, &'a InhibitRule)> {
         if let Some(known) = self.0.get(name) {
-            return known.iter().filter_map(|index| Some((*index, rules.get(*index)?))).collect();
+            return known
+                .iter()
+                .filter_map(|index| Some((*index, rules.get(*index)?)))
+                .collect();
         }
-        let found: Vec<_> = rules.iter().enumerate().filter(|(_, rule)| rule.may_concern(name)).collect();
+        let found: Vec<_> = rules
+            .iter()
+            .enumerate()
+            .filter(|(_, rule)| rule.may_concern(name))
+            .collect();
         if self.0.len() >= MAX_NAMES {
             self.0.clear();
         }
         if name.len() <= MAX_NAME {
-            self.0.insert(name.to_owned(), found.iter().map(|(index, _)| *index).collect());
+            self.0.insert(
+                name.to_owned(),
+                found.iter().map(|(index, _)| *index).collect(),
+            );
         }
         found
     }

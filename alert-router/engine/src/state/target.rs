@@ -10,7 +10,8 @@ use crate::time::Timestamp;
 /// The state of a target. One notification is in flight at a time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct TargetState {
-    /// When the target was first configured. Alerts that fired before are combined into one message.
+    /// When the target was first configured. Alerts that fired before are combined into one
+    /// message.
     pub(crate) added_at: Timestamp,
     /// The number of the last attempt.
     pub(crate) last_attempt: u64,
@@ -34,7 +35,10 @@ pub(crate) struct TargetState {
 impl TargetState {
     /// The state of a new target.
     pub(crate) fn new(added_at: Timestamp) -> Self {
-        Self { added_at, ..Self::default() }
+        Self {
+            added_at,
+            ..Self::default()
+        }
     }
 }
 
@@ -45,13 +49,15 @@ pub(crate) struct DeliveryState {
     pub(crate) episode: u64,
     /// The last revision of the group that was sent in full; 0 if none was.
     pub(crate) sent_revision: u64,
-    /// The revision up to which new alerts were announced by a new message. An edit makes no sound and announces nothing.
+    /// The revision up to which new alerts were announced by a new message. An edit makes no sound
+    /// and announces nothing.
     pub(crate) announced_revision: u64,
     /// The highest severity that was sent.
     pub(crate) sent_severity: Option<Severity>,
     /// When the last new message was sent. Reminders count from here.
     pub(crate) sent_at: Option<Timestamp>,
-    /// The same for one that only named a warning beside a critical alert, and so postpones no reminder.
+    /// The same for one that only named a warning beside a critical alert, and so postpones no
+    /// reminder.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) aside_sent_at: Option<Timestamp>,
     /// The end of the episode was sent.

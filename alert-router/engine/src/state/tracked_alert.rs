@@ -1,7 +1,7 @@
 //! One firing of an alert, from its start to its end.
 //!
-//! Its labels are stored in one string: an alert storm brings ten thousand alerts, and a map of three labels would allocate a
-//! node made for eleven.
+//! Its labels are stored in one string: an alert storm brings ten thousand alerts, and a map of
+//! three labels would allocate a node made for eleven.
 
 use std::num::NonZeroU64;
 
@@ -29,7 +29,8 @@ const STORED_ANNOTATIONS: [&str; 11] = [
     "summary",
 ];
 
-/// One firing of one alert. If the same alert fires again with a later start, that is another `TrackedAlert`.
+/// One firing of one alert. If the same alert fires again with a later start, that is another
+/// `TrackedAlert`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct TrackedAlert {
     pub(crate) key: AlertKey,
@@ -52,11 +53,13 @@ pub(crate) struct TrackedAlert {
     /// It takes the place of an alert about the same thing, which was news from this revision on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) continues: Option<NonZeroU64>,
-    /// It fires again with the same start, and every target was sent it before. It is not listed as new again.
+    /// It fires again with the same start, and every target was sent it before. It is not listed as
+    /// new again.
     pub(crate) announced_before: bool,
     /// The same alert fires with a later start, so webhooks about this firing are outdated.
     pub(crate) superseded: bool,
-    /// The sender's last complete webhook did not contain it. It may be silenced or inhibited, so it has not ended.
+    /// The sender's last complete webhook did not contain it. It may be silenced or inhibited, so
+    /// it has not ended.
     pub(crate) absent: bool,
     /// Alertmanager's API has listed it, so its absence there means something.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -132,7 +135,8 @@ impl TrackedAlert {
         tracked
     }
 
-    /// Stores the annotations, links and value of a webhook; returns whether any of them has changed.
+    /// Stores the annotations, links and value of a webhook; returns whether any of them has
+    /// changed.
     pub(crate) fn update(&mut self, alert: &Alert) -> bool {
         let mut changed = false;
         let mut replace = |old: &mut Box<str>, new: &str| {
@@ -149,8 +153,10 @@ impl TrackedAlert {
         let annotations = replaced.as_ref().unwrap_or(&alert.annotations);
         let stored = || pairs(annotations).filter(|(name, _)| STORED_ANNOTATIONS.contains(name));
         // Without data the templates of a rule find nothing, so the texts of the fault are kept.
-        let lacks_details = Evidence::of(alert).is_some_and(|evidence| evidence.finding != Finding::Fault);
-        let is_kept = annotations.is_empty() || (lacks_details && self.annotations.iter().next().is_some());
+        let lacks_details =
+            Evidence::of(alert).is_some_and(|evidence| evidence.finding != Finding::Fault);
+        let is_kept =
+            annotations.is_empty() || (lacks_details && self.annotations.iter().next().is_some());
         if !is_kept && !self.annotations.iter().eq(stored()) {
             self.annotations = PackedLabels::new(stored());
             changed = true;
@@ -158,7 +164,8 @@ impl TrackedAlert {
         changed
     }
 
-    /// Marks it as resolved. `at` is the time of the webhook, `ended_at` the end by the sender's clock.
+    /// Marks it as resolved. `at` is the time of the webhook, `ended_at` the end by the sender's
+    /// clock.
     pub(crate) fn resolve(&mut self, at: Timestamp, ended_at: Timestamp) {
         self.firing = false;
         self.changed_at = at;
@@ -167,8 +174,15 @@ impl TrackedAlert {
         self.absent = false;
     }
 
-    /// Marks it as firing again with the same start. Every target was sent the group up to revision `sent_to_all`.
-    pub(crate) fn fire_again(&mut self, at: Timestamp, revision: u64, held_until: Option<Timestamp>, sent_to_all: u64) {
+    /// Marks it as firing again with the same start. Every target was sent the group up to revision
+    /// `sent_to_all`.
+    pub(crate) fn fire_again(
+        &mut self,
+        at: Timestamp,
+        revision: u64,
+        held_until: Option<Timestamp>,
+        sent_to_all: u64,
+    ) {
         self.announced_before |= self.fired_revision <= sent_to_all;
         self.held_until = held_until;
         self.inhibition = Inhibition::None;
@@ -204,17 +218,26 @@ impl TrackedAlert {
 
     /// When it began to fire: `startsAt`, or when it was received if the sender does not say.
     pub(crate) fn started_at(&self) -> Timestamp {
-        if self.key.starts_at.0 > 0 { self.key.starts_at } else { self.received_at }
+        if self.key.starts_at.0 > 0 {
+            self.key.starts_at
+        } else {
+            self.received_at
+        }
     }
 }
 
 fn pairs(labels: &Labels) -> impl Iterator<Item = (&str, &str)> {
-    labels.iter().map(|(name, value)| (name.as_str(), value.as_str()))
+    labels
+        .iter()
+        .map(|(name, value)| (name.as_str(), value.as_str()))
 }
 
 /// The key of the firing that a webhook reports.
 pub(crate) fn alert_key(alert: &Alert) -> AlertKey {
-    AlertKey { fingerprint: alert.fingerprint.clone(), starts_at: alert.starts_at }
+    AlertKey {
+        fingerprint: alert.fingerprint.clone(),
+        starts_at: alert.starts_at,
+    }
 }
 
 /// Labels or annotations, in the order in which they were added.
@@ -236,28 +259,41 @@ impl PackedLabels {
             text.push_str(value);
             ends.push((name_end, end(&text)));
         }
-        Self { text: text.into(), ends: ends.into() }
+        Self {
+            text: text.into(),
+            ends: ends.into(),
+        }
     }
 
     /// All names and values.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         let starts = std::iter::once(0).chain(self.ends.iter().map(|(_, value_end)| *value_end));
         let labels = starts.zip(&self.ends);
-        labels.map(|(start, (name_end, value_end))| (self.slice(start, *name_end), self.slice(*name_end, *value_end)))
+        labels.map(|(start, (name_end, value_end))| {
+            (
+                self.slice(start, *name_end),
+                self.slice(*name_end, *value_end),
+            )
+        })
     }
 
     /// The labels as a map, for the routes.
     pub(crate) fn to_labels(&self) -> Labels {
-        self.iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+        self.iter()
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect()
     }
 
     /// The value of a label.
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
-        self.iter().find_map(|(known, value)| (known == name).then_some(value))
+        self.iter()
+            .find_map(|(known, value)| (known == name).then_some(value))
     }
 
     fn slice(&self, from: u32, to: u32) -> &str {
-        self.text.get(from as usize..to as usize).unwrap_or_default()
+        self.text
+            .get(from as usize..to as usize)
+            .unwrap_or_default()
     }
 }
 
@@ -281,7 +317,11 @@ impl Serialize for PackedLabels {
 impl<'de> Deserialize<'de> for PackedLabels {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let labels = Labels::deserialize(deserializer)?;
-        Ok(Self::new(labels.iter().map(|(name, value)| (name.as_str(), value.as_str()))))
+        Ok(Self::new(
+            labels
+                .iter()
+                .map(|(name, value)| (name.as_str(), value.as_str())),
+        ))
     }
 }
 
@@ -292,12 +332,20 @@ mod tests {
     /// In an alert storm the state contains ten thousand of them.
     #[test]
     fn a_tracked_alert_stays_small() {
-        assert!(size_of::<TrackedAlert>() <= 256, "{} bytes", size_of::<TrackedAlert>());
+        assert!(
+            size_of::<TrackedAlert>() <= 256,
+            "{} bytes",
+            size_of::<TrackedAlert>()
+        );
     }
 
     #[test]
     fn labels_are_unpacked_as_they_were() {
-        for pairs in [&[][..], &[("", "")], &[("a", "1"), ("b", ""), ("ö\0", "…\u{ffff}"), ("", "x")]] {
+        for pairs in [
+            &[][..],
+            &[("", "")],
+            &[("a", "1"), ("b", ""), ("ö\0", "…\u{ffff}"), ("", "x")],
+        ] {
             let packed = PackedLabels::new(pairs.iter().copied());
             assert_eq!(packed.iter().collect::<Vec<_>>(), pairs);
             for (name, value) in pairs {

@@ -16,17 +16,26 @@ impl TrackedAlert {
 
     /// The time of its own newest evidence.
     pub(crate) fn evaluated(&self) -> Timestamp {
-        self.certainty.as_ref().map(|certainty| certainty.evaluated).unwrap_or_default()
+        self.certainty
+            .as_ref()
+            .map(|certainty| certainty.evaluated)
+            .unwrap_or_default()
     }
 
     /// The time of the newest evidence about it, its own or that of a Watchdog alert.
     pub(crate) fn newest_evidence(&self) -> Timestamp {
-        self.certainty.as_ref().map(|certainty| certainty.evaluated.max(certainty.reported)).unwrap_or_default()
+        self.certainty
+            .as_ref()
+            .map(|certainty| certainty.evaluated.max(certainty.reported))
+            .unwrap_or_default()
     }
 
     /// The `startsAt` that the sender's webhooks have now.
     pub(crate) fn senders_start(&self) -> Timestamp {
-        self.certainty.as_ref().and_then(|certainty| certainty.restarted_at).unwrap_or(self.key.starts_at)
+        self.certainty
+            .as_ref()
+            .and_then(|certainty| certainty.restarted_at)
+            .unwrap_or(self.key.starts_at)
     }
 
     pub(crate) fn doubt(&self) -> Option<Doubt> {
@@ -34,12 +43,15 @@ impl TrackedAlert {
     }
 
     pub(crate) fn is_lost(&self) -> bool {
-        self.doubt().is_some_and(|doubt| doubt.reason == Reason::Lost)
+        self.doubt()
+            .is_some_and(|doubt| doubt.reason == Reason::Lost)
     }
 
     /// Whether Alertmanager has dropped it, without evidence of its end.
     pub(crate) fn was_dropped(&self) -> bool {
-        self.certainty.as_ref().is_some_and(|certainty| certainty.dropped_at.is_some())
+        self.certainty
+            .as_ref()
+            .is_some_and(|certainty| certainty.dropped_at.is_some())
     }
 
     /// What Prometheus has said about its scrape target since it was lost.
@@ -53,7 +65,10 @@ impl TrackedAlert {
 
     /// How it ended, if it has.
     pub(crate) fn ending(&self) -> Ending {
-        self.certainty.as_ref().map(|certainty| certainty.ending).unwrap_or_default()
+        self.certainty
+            .as_ref()
+            .map(|certainty| certainty.ending)
+            .unwrap_or_default()
     }
 }
 
@@ -63,13 +78,20 @@ impl Group {
         self.alerts.iter().filter(|alert| alert.is_unknown())
     }
 
-    /// Since when there is no data, if that is so for all alerts that decide the severity of the group.
+    /// Since when there is no data, if that is so for all alerts that decide the severity of the
+    /// group.
     pub(crate) fn unknown_since(&self) -> Option<Timestamp> {
         self.unknown().next().filter(|_| self.open)?;
         let (severity, all_inhibited) = (self.severity(), self.uninhibited().next().is_none());
-        let deciding =
-            self.firing().filter(|alert| alert.severity == severity && (all_inhibited || !alert.is_inhibited()));
-        let since = deciding.map(|alert| alert.doubt().filter(|doubt| doubt.is_shown).map(|doubt| doubt.since));
+        let deciding = self
+            .firing()
+            .filter(|alert| alert.severity == severity && (all_inhibited || !alert.is_inhibited()));
+        let since = deciding.map(|alert| {
+            alert
+                .doubt()
+                .filter(|doubt| doubt.is_shown)
+                .map(|doubt| doubt.since)
+        });
         since.collect::<Option<Vec<Timestamp>>>()?.into_iter().max()
     }
 }

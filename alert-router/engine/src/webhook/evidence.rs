@@ -1,8 +1,10 @@
-//! The annotation `evidence`, in which this project's rules say what Prometheus saw last (rules/source/README.md).
+//! The annotation `evidence`, in which this project's rules say what Prometheus saw last
+//! (rules/source/README.md).
 //!
-//! An alert has the line `STATE EVALUATED LAST_SEEN ID`, and from its second evaluation on `interval SECONDS`. Other lines are ignored.
-//! The Watchdog alert begins with `running EVALUATED STARTED Watchdog`, and
-//! then has such a line for each alert that has no data or ended lately. Times are whole seconds by the clock of Prometheus.
+//! An alert has the line `STATE EVALUATED LAST_SEEN ID`, and from its second evaluation on
+//! `interval SECONDS`. Other lines are ignored. The Watchdog alert begins with
+//! `running EVALUATED STARTED Watchdog`, and then has such a line for each alert that has no data
+//! or ended lately. Times are whole seconds by the clock of Prometheus.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -53,17 +55,24 @@ impl<'a> Evidence<'a> {
     pub(crate) fn of(alert: &'a Alert) -> Option<Self> {
         let mut lines = alert.annotations.get(ANNOTATION)?.trim_start().lines();
         let first = Self::read(lines.next()?)?;
-        let seconds = lines.find_map(|line| line.trim().strip_prefix("interval ")?.parse::<u16>().ok());
+        let seconds =
+            lines.find_map(|line| line.trim().strip_prefix("interval ")?.parse::<u16>().ok());
         Some(Self {
-            interval: seconds.filter(|seconds| *seconds > 0).map(|seconds| Duration::from_secs(seconds.into())),
+            interval: seconds
+                .filter(|seconds| *seconds > 0)
+                .map(|seconds| Duration::from_secs(seconds.into())),
             ..first
         })
     }
 
-    /// Whether an end at this time is that of the next evaluation. Alertmanager lets an alert expire after four or more.
+    /// Whether an end at this time is that of the next evaluation. Alertmanager lets an alert
+    /// expire after four or more.
     pub(crate) fn is_ended_by_rule(&self, ends_at: Timestamp) -> bool {
-        let longest = self.interval.map(|interval| 3 * interval + Duration::from_millis(500));
-        ends_at.since(self.evaluated) <= longest.map_or(NEXT_EVALUATION, |longest| longest.min(NEXT_EVALUATION))
+        let longest = self
+            .interval
+            .map(|interval| 3 * interval + Duration::from_millis(500));
+        ends_at.since(self.evaluated)
+            <= longest.map_or(NEXT_EVALUATION, |longest| longest.min(NEXT_EVALUATION))
     }
 
     fn read(line: &'a str) -> Option<Self> {
@@ -76,7 +85,13 @@ impl<'a> Evidence<'a> {
             "expired" => Finding::Expired,
             _ => return None,
         };
-        Some(Self { finding, evaluated, last_seen: last_seen.min(evaluated), id, interval: None })
+        Some(Self {
+            finding,
+            evaluated,
+            last_seen: last_seen.min(evaluated),
+            id,
+            interval: None,
+        })
     }
 }
 
@@ -97,13 +112,28 @@ impl<'a> Report<'a> {
     pub(crate) fn of(watchdog: &'a Alert) -> Option<Self> {
         let text = watchdog.annotations.get(ANNOTATION)?;
         // What is left of the last line of a cut text may be the id of another alert.
-        let whole = if text.ends_with('…') { text.rsplit_once('\n')?.0 } else { text };
+        let whole = if text.ends_with('…') {
+            text.rsplit_once('\n')?.0
+        } else {
+            text
+        };
         let mut lines = whole.lines().filter(|line| !line.trim().is_empty());
-        let ("running", evaluated, started, _) = fields(lines.next()?)? else { return None };
+        let ("running", evaluated, started, _) = fields(lines.next()?)? else {
+            return None;
+        };
         let is_complete = whole.len() == text.len();
-        let mut report = Self { evaluated, started: started.min(evaluated), lines: BTreeMap::new(), is_complete };
+        let mut report = Self {
+            evaluated,
+            started: started.min(evaluated),
+            lines: BTreeMap::new(),
+            is_complete,
+        };
         lines.for_each(|line| report.add(line));
-        let without_data = report.lines.values().filter(|line| line.finding == Finding::NoData).count();
+        let without_data = report
+            .lines
+            .values()
+            .filter(|line| line.finding == Finding::NoData)
+            .count();
         report.is_complete &= without_data < MAX_WITHOUT_DATA;
         Some(report)
     }
@@ -123,10 +153,20 @@ impl<'a> Report<'a> {
 
 /// A word, two times, and the rest of the line.
 fn fields(line: &str) -> Option<(&str, Timestamp, Timestamp, &str)> {
-    let time = |text: &str| text.parse().ok().filter(|secs| (0..MAX_SECONDS).contains(secs)).map(Timestamp::from_secs);
+    let time = |text: &str| {
+        text.parse()
+            .ok()
+            .filter(|secs| (0..MAX_SECONDS).contains(secs))
+            .map(Timestamp::from_secs)
+    };
     let mut fields = line.trim().splitn(4, ' ');
     let (word, first, second) = (fields.next()?, time(fields.next()?)?, time(fields.next()?)?);
-    Some((word, first, second, fields.next().filter(|id| id.len() <= MAX_ID)?))
+    Some((
+        word,
+        first,
+        second,
+        fields.next().filter(|id| id.len() <= MAX_ID)?,
+    ))
 }
 
 #[cfg(test)]
@@ -134,7 +174,10 @@ mod tests {
     use super::*;
 
     fn with(text: &str) -> Alert {
-        Alert { annotations: [(ANNOTATION.to_owned(), text.to_owned())].into(), ..Alert::default() }
+        Alert {
+            annotations: [(ANNOTATION.to_owned(), text.to_owned())].into(),
+            ..Alert::default()
+        }
     }
 
     #[test]
@@ -147,26 +190,50 @@ mod tests {
             id: "BackupLost/critical/my photos",
             interval: None,
         };
-        assert_eq!(Evidence::of(&with("no_data 500 200 BackupLost/critical/my photos\n")), Some(wanted));
+        assert_eq!(
+            Evidence::of(&with("no_data 500 200 BackupLost/critical/my photos\n")),
+            Some(wanted)
+        );
     }
 
     #[test]
     fn an_end_after_more_than_three_evaluations_is_an_expiry() {
-        for (lines, latest) in
-            [("", 210), ("\nnew 1\n interval 5\n", 15), ("\ninterval 120", 210), ("\ninterval 0", 210)]
-        {
+        for (lines, latest) in [
+            ("", 210),
+            ("\nnew 1\n interval 5\n", 15),
+            ("\ninterval 120", 210),
+            ("\ninterval 0", 210),
+        ] {
             let alert = with(&format!("fault 1000 1000 a{lines}"));
-            let by_rule =
-                |seconds: i64| Evidence::of(&alert).unwrap().is_ended_by_rule(Timestamp::from_secs(1000 + seconds));
-            assert_eq!([by_rule(latest), by_rule(latest + 1)], [true, false], "{lines}");
+            let by_rule = |seconds: i64| {
+                Evidence::of(&alert)
+                    .unwrap()
+                    .is_ended_by_rule(Timestamp::from_secs(1000 + seconds))
+            };
+            assert_eq!(
+                [by_rule(latest), by_rule(latest + 1)],
+                [true, false],
+                "{lines}"
+            );
         }
     }
 
     #[test]
     fn a_broken_line_is_no_evidence() {
         let long = format!("fault 1 1 {}", "x".repeat(MAX_ID + 1));
-        let broken = ["", "fault 1 1", "fault 1 1 ", "Fault 1 1 a", "fault -1 1 a", "fault 1.7e+09 1 a", &long];
-        for text in broken.into_iter().chain(["fault 99999999999999 1 a", "<no value>"]) {
+        let broken = [
+            "",
+            "fault 1 1",
+            "fault 1 1 ",
+            "Fault 1 1 a",
+            "fault -1 1 a",
+            "fault 1.7e+09 1 a",
+            &long,
+        ];
+        for text in broken
+            .into_iter()
+            .chain(["fault 99999999999999 1 a", "<no value>"])
+        {
             assert_eq!(Evidence::of(&with(text)), None, "{text}");
         }
     }
@@ -177,20 +244,42 @@ mod tests {
             let watchdog = with(&format!("running 900 100 Watchdog\n{lines}"));
             Report::of(&watchdog).map(|report| (report.lines.len(), report.is_complete))
         };
-        let many = |count| (0..count).map(|number| format!("no_data 900 800 {number}\n")).collect::<String>();
-        assert_eq!(read("\n  no_data 900 800 a\nhealthy 850 850 b\n"), Some((2, true)));
-        assert_eq!(read("no_data 900 800 a\nno_data 900 NaN b"), Some((1, false)));
+        let many = |count| {
+            (0..count)
+                .map(|number| format!("no_data 900 800 {number}\n"))
+                .collect::<String>()
+        };
+        assert_eq!(
+            read("\n  no_data 900 800 a\nhealthy 850 850 b\n"),
+            Some((2, true))
+        );
+        assert_eq!(
+            read("no_data 900 800 a\nno_data 900 NaN b"),
+            Some((1, false))
+        );
         assert_eq!(read("no_data 900 800 a\ninterval 15"), Some((1, true)));
-        assert_eq!(read("no_data 900 800 a\nhealthy 850 850 b…"), Some((1, false)));
-        assert_eq!([read(&many(99)), read(&many(100))], [Some((99, true)), Some((100, false))]);
+        assert_eq!(
+            read("no_data 900 800 a\nhealthy 850 850 b…"),
+            Some((1, false))
+        );
+        assert_eq!(
+            [read(&many(99)), read(&many(100))],
+            [Some((99, true)), Some((100, false))]
+        );
         assert_eq!(Report::of(&with("healthy 850 850 b")), None);
     }
 
     #[test]
     fn of_two_lines_about_an_alert_the_open_one_counts() {
-        for lines in ["no_data 9 8 a\nhealthy 9 9 a", "healthy 9 9 a\nno_data 9 8 a"] {
+        for lines in [
+            "no_data 9 8 a\nhealthy 9 9 a",
+            "healthy 9 9 a\nno_data 9 8 a",
+        ] {
             let watchdog = with(&format!("running 9 1 Watchdog\n{lines}"));
-            assert_eq!(Report::of(&watchdog).unwrap().lines["a"].finding, Finding::NoData);
+            assert_eq!(
+                Report::of(&watchdog).unwrap().lines["a"].finding,
+                Finding::NoData
+            );
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Grafana's alerts about a rule that it cannot evaluate (its package `ngalert`). They have the annotations of that
-//! rule, which describe a fault that nobody has seen.
+//! Grafana's alerts about a rule that it cannot evaluate (its package `ngalert`). They have the
+//! annotations of that rule, which describe a fault that nobody has seen.
 
 use super::{Alert, Labels};
 
@@ -11,7 +11,22 @@ pub(crate) fn annotations(alert: &Alert) -> Option<Labels> {
         _ => return None,
     };
     let summary = format!("{}: {problem}", alert.labels.get("rulename")?);
-    let texts = [("summary", summary), ("action", "Check the rule's query and its data source in Grafana".to_owned())];
-    let error = alert.annotations.get("Error").map(|error| ("description", error.clone()));
-    Some(texts.into_iter().chain(error).map(|(name, text)| (name.to_owned(), text)).collect())
+    let texts = [
+        ("summary", summary),
+        (
+            "action",
+            "Check the rule's query and its data source in Grafana".to_owned(),
+        ),
+    ];
+    let error = alert
+        .annotations
+        .get("Error")
+        .map(|error| ("description", error.clone()));
+    Some(
+        texts
+            .into_iter()
+            .chain(error)
+            .map(|(name, text)| (name.to_owned(), text))
+            .collect(),
+    )
 }

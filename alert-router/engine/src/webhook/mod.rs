@@ -1,7 +1,8 @@
 //! Reading what Alertmanager (0.25 to 0.34) and Grafana notification.
 //!
-//! Start at [`parse()`]. The model here is what the rest of the engine knows of a sender; the bytes' shape stays in
-//! `wire`. Nothing is judged here: what an alert means for a person is the state's business.
+//! Start at [`parse()`]. The model here is what the rest of the engine knows of a sender; the
+//! bytes' shape stays in `wire`. Nothing is judged here: what an alert means for a person is the
+//! state's business.
 
 pub(crate) mod evidence;
 pub(crate) mod grafana;
@@ -79,14 +80,16 @@ pub struct Alert {
 /// Whether an alert, or a group as a whole, fires.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Status {
-    /// It fires. Also the reading of a status the engine does not know: a missed end is better than a missed start.
+    /// It fires. Also the reading of a status the engine does not know: a missed end is better than
+    /// a missed start.
     #[default]
     Firing,
     /// It is over.
     Resolved,
 }
 
-/// How much of a webhook is read. Beyond `alerts` they are counted as truncated; everything else is refused or cut.
+/// How much of a webhook is read. Beyond `alerts` they are counted as truncated; everything else is
+/// refused or cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Bytes of the body.
@@ -105,6 +108,13 @@ pub struct Limits {
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { bytes: 16 << 20, depth: 32, alerts: 20_000, labels: 64, name: 256, value: 16 << 10 }
+        Self {
+            bytes: 16 << 20,
+            depth: 32,
+            alerts: 20_000,
+            labels: 64,
+            name: 256,
+            value: 16 << 10,
+        }
     }
 }

@@ -1,5 +1,5 @@
-//! From bytes to a webhook, in the order in which things are refused: size, encoding, depth, JSON, shape. An error contains the
-//! offending text, made fit for a message and a log.
+//! From bytes to a webhook, in the order in which things are refused: size, encoding, depth, JSON,
+//! shape. An error contains the offending text, made fit for a message and a log.
 
 use serde::de::IgnoredAny;
 
@@ -7,24 +7,33 @@ use super::wire::{WireAlert, WireWebhook};
 use super::{Alert, Limits, Status, Webhook, rfc3339, trim};
 use crate::names::hash;
 
-/// Reads one webhook. Unknown fields are ignored, missing ones and those of another type are empty, alerts beyond the
-/// limit are counted in `truncated_alerts`.
+/// Reads one webhook. Unknown fields are ignored, missing ones and those of another type are empty,
+/// alerts beyond the limit are counted in `truncated_alerts`.
 ///
 /// # Errors
-/// When the bytes are too many, no UTF-8, too deep, no JSON or hold no alerts; each with the offending text.
+/// When the bytes are too many, no UTF-8, too deep, no JSON or hold no alerts; each with the
+/// offending text.
 pub fn parse(body: &[u8], limits: &Limits) -> Result<Webhook, ParseError> {
     if body.len() > limits.bytes {
-        return Err(ParseError::TooLarge { bytes: body.len(), limit: limits.bytes });
+        return Err(ParseError::TooLarge {
+            bytes: body.len(),
+            limit: limits.bytes,
+        });
     }
     let text = std::str::from_utf8(body).map_err(|error| {
         let at = error.valid_up_to();
-        ParseError::NotUtf8 { at, near: near(body, at) }
+        ParseError::NotUtf8 {
+            at,
+            near: near(body, at),
+        }
     })?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     check_depth(text.as_bytes(), limits.depth)?;
     let wire = read_json(text)?;
     if wire.alerts.is_none() && wire.group_key.is_none() {
-        return Err(ParseError::NoWebhook { near: near(body, 0) });
+        return Err(ParseError::NoWebhook {
+            near: near(body, 0),
+        });
     }
     Ok(webhook(wire, limits))
 }
@@ -42,7 +51,11 @@ fn check_depth(body: &[u8], limit: usize) -> Result<(), ParseError> {
             _ => {}
         }
         if depth > limit {
-            return Err(ParseError::TooDeep { limit, at, near: near(body, at) });
+            return Err(ParseError::TooDeep {
+                limit,
+                at,
+                near: near(body, at),
+            });
         }
     }
     Ok(())
@@ -50,12 +63,21 @@ fn check_depth(body: &[u8], limit: usize) -> Result<(), ParseError> {
 
 fn read_json(text: &str) -> Result<WireWebhook, ParseError> {
     let wrong = |error: serde_json::Error| {
-        let before: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
-        ParseError::NotJson { problem: error.to_string(), near: near(text.as_bytes(), before + error.column()) }
+        let before: usize = text
+            .split_inclusive('\n')
+            .take(error.line().saturating_sub(1))
+            .map(str::len)
+            .sum();
+        ParseError::NotJson {
+            problem: error.to_string(),
+            near: near(text.as_bytes(), before + error.column()),
+        }
     };
     if !text.trim_start().starts_with('{') {
         serde_json::from_str::<IgnoredAny>(text).map_err(wrong)?;
-        return Err(ParseError::NoWebhook { near: near(text.as_bytes(), 0) });
+        return Err(ParseError::NoWebhook {
+            near: near(text.as_bytes(), 0),
+        });
     }
     serde_json::from_str(text).map_err(wrong)
 }
@@ -75,7 +97,10 @@ fn webhook(wire: WireWebhook, limits: &Limits) -> Webhook {
         route_labels: trim::labels(wire.route_labels.0, limits),
         external_url: trim::text(wire.external_url.0, limits.value),
         notification_reason: trim::text(wire.notification_reason.0, limits.value),
-        alerts: alerts.into_iter().map(|alert| read_alert(alert, limits)).collect(),
+        alerts: alerts
+            .into_iter()
+            .map(|alert| read_alert(alert, limits))
+            .collect(),
     }
 }
 
@@ -84,12 +109,18 @@ fn read_alert(wire: WireAlert, limits: &Limits) -> Alert {
     let labels = trim::labels(wire.labels.0, limits);
     let fingerprint = match wire.fingerprint.0 {
         given if !given.is_empty() => trim::text(given, limits.name),
-        _ => hash(labels.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()])),
+        _ => hash(
+            labels
+                .iter()
+                .flat_map(|(name, value)| [name.as_str(), value.as_str()]),
+        ),
     };
     Alert {
         status,
         starts_at: rfc3339::read(&wire.starts_at.0).unwrap_or_default(),
-        ends_at: (status == Status::Resolved).then(|| rfc3339::read(&wire.ends_at.0)).flatten(),
+        ends_at: (status == Status::Resolved)
+            .then(|| rfc3339::read(&wire.ends_at.0))
+            .flatten(),
         labels,
         annotations: trim::annotations(wire.annotations.0, limits),
         generator_url: trim::text(wire.generator_url.0, limits.value),
@@ -101,10 +132,15 @@ fn read_alert(wire: WireAlert, limits: &Limits) -> Alert {
 }
 
 fn status(word: &str) -> Status {
-    if word.trim().eq_ignore_ascii_case("resolved") { Status::Resolved } else { Status::Firing }
+    if word.trim().eq_ignore_ascii_case("resolved") {
+        Status::Resolved
+    } else {
+        Status::Firing
+    }
 }
 
-/// Grafana's `[ var='A' labels={…} value=91.5 ], …` as its numbers: `91.5, …`; anything else as it is.
+/// Grafana's `[ var='A' labels={…} value=91.5 ], …` as its numbers: `91.5, …`; anything else as it
+/// is.
 fn values(text: &str) -> String {
     let numbers: Vec<&str> = text
         .split(" value=")
@@ -112,15 +148,24 @@ fn values(text: &str) -> String {
         .filter_map(|rest| rest.split([' ', ']']).next())
         .filter(|word| !word.is_empty())
         .collect();
-    if numbers.is_empty() { text.to_owned() } else { numbers.join(", ") }
+    if numbers.is_empty() {
+        text.to_owned()
+    } else {
+        numbers.join(", ")
+    }
 }
 
-/// Undoes Go's `regexp.QuoteMeta`, through which Alertmanager sends the name: `a\.max\(1\)` → `a.max(1)`.
+/// Undoes Go's `regexp.QuoteMeta`, through which Alertmanager sends the name: `a\.max\(1\)` →
+/// `a.max(1)`.
 fn unquoted(quoted: &str) -> String {
     let mut name = String::with_capacity(quoted.len());
     let mut chars = quoted.chars().peekable();
     while let Some(char) = chars.next() {
-        if char == '\\' && chars.peek().is_some_and(|next| r"\.+*?()|[]{}^$".contains(*next)) {
+        if char == '\\'
+            && chars
+                .peek()
+                .is_some_and(|next| r"\.+*?()|[]{}^$".contains(*next))
+        {
             name.extend(chars.next());
         } else {
             name.push(char);

@@ -5,13 +5,22 @@ use jiff::fmt::temporal::Pieces;
 
 use crate::time::Timestamp;
 
-/// A point in time; `None` for Go's zero time (year 1), which means "not set", and for what is no time.
+/// A point in time; `None` for Go's zero time (year 1), which means "not set", and for what is no
+/// time.
 pub(super) fn read(text: &str) -> Option<Timestamp> {
-    // In pieces, because the timestamps of jiff end before the last day of 9999, which a sender may write for "never".
-    let pieces = Pieces::parse(text.trim()).ok().filter(|pieces| pieces.date().year() > 1)?;
-    let local = pieces.date().to_datetime(pieces.time()?).duration_since(date(1970, 1, 1).at(0, 0, 0, 0));
+    // In pieces, because the timestamps of jiff end before the last day of 9999, which a sender may
+    // write for "never".
+    let pieces = Pieces::parse(text.trim())
+        .ok()
+        .filter(|pieces| pieces.date().year() > 1)?;
+    let local = pieces
+        .date()
+        .to_datetime(pieces.time()?)
+        .duration_since(date(1970, 1, 1).at(0, 0, 0, 0));
     let offset_ms = i64::from(pieces.to_numeric_offset()?.seconds()) * 1000;
-    Some(Timestamp(i64::try_from(local.as_millis()).ok()? - offset_ms))
+    Some(Timestamp(
+        i64::try_from(local.as_millis()).ok()? - offset_ms,
+    ))
 }
 
 #[cfg(test)]

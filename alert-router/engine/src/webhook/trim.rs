@@ -1,10 +1,19 @@
-//! Cutting what a sender may have made too long. What is cut ends in `…`, so that nobody takes it for the whole.
+//! Cutting what a sender may have made too long. What is cut ends in `…`, so that nobody takes it
+//! for the whole.
 
 use super::{Labels, Limits, evidence};
 
 /// Labels the engine decides by: they are kept even when there are too many.
-const NEEDED: [&str; 8] =
-    ["alertname", "severity", "node", "instance", "summary", "action", "nodes", evidence::ANNOTATION];
+const NEEDED: [&str; 8] = [
+    "alertname",
+    "severity",
+    "node",
+    "instance",
+    "summary",
+    "action",
+    "nodes",
+    evidence::ANNOTATION,
+];
 
 /// At most `limit` bytes, cut between characters.
 pub(super) fn text(mut text: String, limit: usize) -> String {
@@ -16,18 +25,30 @@ pub(super) fn text(mut text: String, limit: usize) -> String {
     text
 }
 
-/// Annotations within the limits. The evidence has a limit of its own, because that of the Watchdog alert is long.
+/// Annotations within the limits. The evidence has a limit of its own, because that of the Watchdog
+/// alert is long.
 pub(super) fn annotations(all: Labels, limits: &Limits) -> Labels {
-    let whole = all.get(evidence::ANNOTATION).filter(|text| text.len() > limits.value).cloned();
+    let whole = all
+        .get(evidence::ANNOTATION)
+        .filter(|text| text.len() > limits.value)
+        .cloned();
     let mut kept = labels(all, limits);
-    kept.extend(whole.map(|whole| (evidence::ANNOTATION.to_owned(), text(whole, evidence::MAX_BYTES))));
+    kept.extend(whole.map(|whole| {
+        (
+            evidence::ANNOTATION.to_owned(),
+            text(whole, evidence::MAX_BYTES),
+        )
+    }));
     kept
 }
 
 /// Labels or annotations within the limits: long ones cut, the last ones left out.
 pub(super) fn labels(mut all: Labels, limits: &Limits) -> Labels {
     if all.len() > limits.labels {
-        let needed = all.keys().filter(|name| NEEDED.contains(&name.as_str())).count();
+        let needed = all
+            .keys()
+            .filter(|name| NEEDED.contains(&name.as_str()))
+            .count();
         let mut room = limits.labels.saturating_sub(needed);
         all.retain(|name, _| {
             let kept = NEEDED.contains(&name.as_str()) || room > 0;
@@ -35,9 +56,13 @@ pub(super) fn labels(mut all: Labels, limits: &Limits) -> Labels {
             kept
         });
     }
-    let fits = all.iter().all(|(name, value)| name.len() <= limits.name && value.len() <= limits.value);
+    let fits = all
+        .iter()
+        .all(|(name, value)| name.len() <= limits.name && value.len() <= limits.value);
     if fits {
         return all;
     }
-    all.into_iter().map(|(name, value)| (text(name, limits.name), text(value, limits.value))).collect()
+    all.into_iter()
+        .map(|(name, value)| (text(name, limits.name), text(value, limits.value)))
+        .collect()
 }

@@ -1,7 +1,7 @@
 //! The shape of the bytes: Alertmanager's `webhook.Message` (0.25 … 0.34) and what Grafana adds.
 //!
-//! A field of an unexpected type is read as text where that makes sense and as empty otherwise: a sender's new idea
-//! must not silence its alerts.
+//! A field of an unexpected type is read as text where that makes sense and as empty otherwise: a
+//! sender's new idea must not silence its alerts.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -81,7 +81,9 @@ impl<'de> Deserialize<'de> for Count {
 
 impl<'de> Deserialize<'de> for Pairs {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(AnyPairs(PhantomData)).map(Self)
+        deserializer
+            .deserialize_any(AnyPairs(PhantomData))
+            .map(Self)
     }
 }
 

@@ -1,8 +1,10 @@
-//! A checkpoint and an event that the release d73b1ff wrote. The sender `quiet` has been silent for days, its alert `Forgotten` was put
-//! away, the warning `Warm` fires, and the target `stalled` has not answered.
+//! A checkpoint and an event that the release d73b1ff wrote. The sender `quiet` has been silent for
+//! days, its alert `Forgotten` was put away, the warning `Warm` fires, and the target `stalled` has
+//! not answered.
 
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Event, Format1Event, Kind, Limits, Next, Outcome, Policy, Target, TargetName, Timestamp, parse,
+    DeliveryId, Engine, Event, Format1Event, Kind, Limits, Next, Outcome, Policy, Target,
+    TargetName, Timestamp, parse,
 };
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -14,27 +16,49 @@ const REMINDER: &[u8] = include_bytes!("../../fixtures/format-1/reminder");
 const NOW: Timestamp = Timestamp(1_798_195_082_713);
 
 fn restored() -> Engine {
-    let targets = ["preview", "stalled"].map(|name| (TargetName(name.into()), Target::default())).into();
-    Engine::restore(Policy { targets, ..Policy::default() }, CHECKPOINT.as_bytes()).unwrap()
+    let targets = ["preview", "stalled"]
+        .map(|name| (TargetName(name.into()), Target::default()))
+        .into();
+    Engine::restore(
+        Policy {
+            targets,
+            ..Policy::default()
+        },
+        CHECKPOINT.as_bytes(),
+    )
+    .unwrap()
 }
 
 fn received(source: &str, name: &str, status: &str) -> Event {
     let alert = json!({"status": status, "fingerprint": name, "startsAt": "2026-01-05T02:10:00Z", "labels": {"alertname": name}});
     let body = json!({"version": "4", "groupKey": name, "receiver": "r", "status": status, "alerts": [alert]});
     let webhook = Box::new(parse(body.to_string().as_bytes(), &Limits::default()).unwrap());
-    Event::Received { source: source.into(), delivery: DeliveryId::default(), webhook }
+    Event::Received {
+        source: source.into(),
+        delivery: DeliveryId::default(),
+        webhook,
+    }
 }
 
 /// The messages that a target is sent in the next minutes.
 fn sent(engine: &mut Engine, target: &str) -> Vec<(Kind, String)> {
     let (mut sent, at) = (Vec::new(), Timestamp(NOW.0 + 600_000));
     while let Next::Notification(notification) = engine.next(&TargetName(target.into()), at) {
-        sent.push((notification.kind, engine.draft(&notification).discord().content));
+        sent.push((
+            notification.kind,
+            engine.draft(&notification).discord().content,
+        ));
         let attempt = notification.attempt.clone();
         engine.apply(at, &Event::Started { notification });
         engine.apply(
             at,
-            &Event::Answered { attempt, outcome: Outcome::Delivered { remote_id: Some("9".into()), link: None } },
+            &Event::Answered {
+                attempt,
+                outcome: Outcome::Delivered {
+                    remote_id: Some("9".into()),
+                    link: None,
+                },
+            },
         );
     }
     sent
@@ -48,7 +72,11 @@ fn what_was_not_sent_is_sent_and_an_alert_that_was_put_away_is_not_called_over()
     engine.apply(NOW, &Event::Interrupted { attempt });
     let sent = sent(&mut engine, "stalled");
     for text in ["no word from quiet", "Warm", "Forgotten"] {
-        assert!(sent.iter().any(|(_, line)| line.contains(text) && !line.contains('✅')), "{text} in {sent:#?}");
+        assert!(
+            sent.iter()
+                .any(|(_, line)| line.contains(text) && !line.contains('✅')),
+            "{text} in {sent:#?}"
+        );
     }
 }
 
@@ -74,7 +102,10 @@ fn a_reminder_that_only_the_old_engine_made_hides_no_later_alert() {
     let state: serde_json::Value = serde_json::from_slice(&engine.checkpoint()).unwrap();
     let group = &state["state"]["groups"]["3367218fcb48041c"];
     assert_eq!(group["delivery_states"]["preview"]["sent_at"], NOW.0);
-    assert_eq!(group["delivery_states"]["preview"]["announced_revision"], group["revision"]);
+    assert_eq!(
+        group["delivery_states"]["preview"]["announced_revision"],
+        group["revision"]
+    );
 }
 
 /// A field that may be missing would be lost without an error, if its name were wrong.
@@ -82,7 +113,10 @@ fn a_reminder_that_only_the_old_engine_made_hides_no_later_alert() {
 fn every_time_of_the_checkpoint_is_kept() {
     let times = |text: &str| text.matches(":179").count();
     // `first_failed` no longer exists, and the two senders were stored twice.
-    assert_eq!(times(&String::from_utf8(restored().checkpoint()).unwrap()), times(CHECKPOINT) - 3);
+    assert_eq!(
+        times(&String::from_utf8(restored().checkpoint()).unwrap()),
+        times(CHECKPOINT) - 3
+    );
 }
 
 proptest! {

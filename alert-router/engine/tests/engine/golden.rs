@@ -1,6 +1,8 @@
-//! The words themselves: each row of the table of lines, and whole messages as golden files beside this one.
+//! The words themselves: each row of the table of lines, and whole messages as golden files beside
+//! this one.
 //!
-//! `INSTA_UPDATE=always cargo test` writes the files anew; look at the difference before believing it.
+//! `INSTA_UPDATE=always cargo test` writes the files anew; look at the difference before believing
+//! it.
 
 use gjallarhorn_engine::{Alert, Digest, Kind, Limits, Outcome, Preview, Status, parse, preview};
 
@@ -10,8 +12,14 @@ use crate::support::*;
 fn rule(severity: &str, pairs: &[(&str, &str)], summary: &str) -> Alert {
     let mut alert = alert("Rule", severity, "x", 0);
     alert.labels = labels(pairs);
-    alert.labels.insert("severity".to_owned(), severity.to_owned());
-    alert.annotations = if summary.is_empty() { labels(&[]) } else { labels(&[("summary", summary)]) };
+    alert
+        .labels
+        .insert("severity".to_owned(), severity.to_owned());
+    alert.annotations = if summary.is_empty() {
+        labels(&[])
+    } else {
+        labels(&[("summary", summary)])
+    };
     alert.fingerprint = format!("{pairs:?}");
     alert
 }
@@ -24,48 +32,139 @@ fn line_of(alerts: &[Alert]) -> String {
 #[test]
 fn a_rules_summary_is_the_line() {
     for (severity, host, summary) in [
-        ("warning", "odin", "odin: pool tank lost a disk (…0003 gone), can lose 1 more. Spare is copying, 3 h left"),
-        ("critical", "odin", "odin: pool tank DEGRADED, can lose 0 more disks. Replace …0003 now"),
-        ("critical", "odin", "odin: pool tank SUSPENDED, all writes stopped, 2 disks of mirror-0 gone"),
+        (
+            "warning",
+            "odin",
+            "odin: pool tank lost a disk (…0003 gone), can lose 1 more. Spare is copying, 3 h left",
+        ),
+        (
+            "critical",
+            "odin",
+            "odin: pool tank DEGRADED, can lose 0 more disks. Replace …0003 now",
+        ),
+        (
+            "critical",
+            "odin",
+            "odin: pool tank SUSPENDED, all writes stopped, 2 disks of mirror-0 gone",
+        ),
         (
             "critical",
             "odin",
             "odin: pool tank does not answer, a write is stuck for 74 s. Look at cable and controller",
         ),
-        ("critical", "odin", "odin: pool tank has 3 damaged files. Restore them from a backup"),
-        ("warning", "odin", "odin: pool tank not scrubbed for 41 days"),
-        ("warning", "pi-ui", "pi-ui: power supply too weak: 3 voltage drops in 10 min. Check cable and charger"),
-        ("warning", "odrerir", "odrerir: CPU at 1.0 of 2.4 GHz, 82 °C. The fan has stopped"),
-        ("warning", "odrerir", "odrerir: swap is on again (zram0, brought back by rpi-swap)"),
-        ("warning", "odrerir", "odrerir: node is called \"Odrerir\" in the cluster and \"odrerir\" on the host"),
-        ("critical", "pi-1", "microk8s: one more failure stops the cluster (pi-2 is down). Do not restart any node"),
-        ("warning", "pi-1", "microk8s: status says HA, but pi-2 has been dead since 14:02"),
-        ("critical", "pi-1", "microk8s: no quorum, nothing can be changed (1 of 3 voters)"),
-        ("critical", "pi-1", "photos: no good backup for 33 h, due every 24 h (restic on nas)"),
-        ("critical", "pi-1", "pg-dump: last backup is EMPTY (0 files, usually 1,204)"),
-        ("warning", "pi-1", "etcd-snapshots: never succeeded since it was set up 3 days ago"),
+        (
+            "critical",
+            "odin",
+            "odin: pool tank has 3 damaged files. Restore them from a backup",
+        ),
+        (
+            "warning",
+            "odin",
+            "odin: pool tank not scrubbed for 41 days",
+        ),
+        (
+            "warning",
+            "pi-ui",
+            "pi-ui: power supply too weak: 3 voltage drops in 10 min. Check cable and charger",
+        ),
+        (
+            "warning",
+            "odrerir",
+            "odrerir: CPU at 1.0 of 2.4 GHz, 82 °C. The fan has stopped",
+        ),
+        (
+            "warning",
+            "odrerir",
+            "odrerir: swap is on again (zram0, brought back by rpi-swap)",
+        ),
+        (
+            "warning",
+            "odrerir",
+            "odrerir: node is called \"Odrerir\" in the cluster and \"odrerir\" on the host",
+        ),
+        (
+            "critical",
+            "pi-1",
+            "microk8s: one more failure stops the cluster (pi-2 is down). Do not restart any node",
+        ),
+        (
+            "warning",
+            "pi-1",
+            "microk8s: status says HA, but pi-2 has been dead since 14:02",
+        ),
+        (
+            "critical",
+            "pi-1",
+            "microk8s: no quorum, nothing can be changed (1 of 3 voters)",
+        ),
+        (
+            "critical",
+            "pi-1",
+            "photos: no good backup for 33 h, due every 24 h (restic on nas)",
+        ),
+        (
+            "critical",
+            "pi-1",
+            "pg-dump: last backup is EMPTY (0 files, usually 1,204)",
+        ),
+        (
+            "warning",
+            "pi-1",
+            "etcd-snapshots: never succeeded since it was set up 3 days ago",
+        ),
     ] {
-        let mark = if severity == "critical" { "🔴" } else { "🟠" };
-        let alert = rule(severity, &[("alertname", "Rule"), ("instance", host)], summary);
+        let mark = if severity == "critical" {
+            "🔴"
+        } else {
+            "🟠"
+        };
+        let alert = rule(
+            severity,
+            &[("alertname", "Rule"), ("instance", host)],
+            summary,
+        );
         let shown = preview(&hook("g", std::slice::from_ref(&alert)), "am", START).unwrap();
         assert_eq!(shown.line, format!("{mark} {summary}"));
-        assert_eq!(shown.discord.content, shown.line, "nothing in it needs an escape");
+        assert_eq!(
+            shown.discord.content, shown.line,
+            "nothing in it needs an escape"
+        );
     }
 }
 
 #[test]
 fn an_end_says_how_long_it_was() {
-    let mut ended = rule("critical", &[("alertname", "Rule")], "odin: pool tank DEGRADED, can lose 0 more disks");
-    (ended.status, ended.ends_at) = (Status::Resolved, Some(START.after(std::time::Duration::from_secs(900))));
-    assert_eq!(line_of(std::slice::from_ref(&ended)), "✅ cleared after 15 min: odin: pool tank DEGRADED");
-    ended.annotations.insert("over".to_owned(), "odin: pool tank ONLINE again".to_owned());
-    assert_eq!(line_of(&[ended]), "✅ odin: pool tank ONLINE again after 15 min");
+    let mut ended = rule(
+        "critical",
+        &[("alertname", "Rule")],
+        "odin: pool tank DEGRADED, can lose 0 more disks",
+    );
+    (ended.status, ended.ends_at) = (
+        Status::Resolved,
+        Some(START.after(std::time::Duration::from_secs(900))),
+    );
+    assert_eq!(
+        line_of(std::slice::from_ref(&ended)),
+        "✅ cleared after 15 min: odin: pool tank DEGRADED"
+    );
+    ended
+        .annotations
+        .insert("over".to_owned(), "odin: pool tank ONLINE again".to_owned());
+    assert_eq!(
+        line_of(&[ended]),
+        "✅ odin: pool tank ONLINE again after 15 min"
+    );
 }
 
 #[test]
 fn several_at_once_are_one_line() {
-    let pool =
-        |pool, summary| rule("critical", &[("alertname", "Rule"), ("instance", "odin"), ("pool", pool)], summary);
+    let pool = |pool, summary| {
+        rule(
+            "critical",
+            &[("alertname", "Rule"), ("instance", "odin"), ("pool", pool)],
+            summary,
+        )
+    };
     let mut backup = pool("backup", "odin: pool backup degraded, can lose 0");
     backup.starts_at = START.after(std::time::Duration::from_secs(1));
     assert_eq!(
@@ -74,13 +173,21 @@ fn several_at_once_are_one_line() {
         "the oldest first"
     );
     let down = |host| {
-        rule("critical", &[("alertname", "Rule"), ("instance", host)], &format!("{host}: unreachable for 5 min"))
+        rule(
+            "critical",
+            &[("alertname", "Rule"), ("instance", host)],
+            &format!("{host}: unreachable for 5 min"),
+        )
     };
     assert_eq!(
         line_of(&[down("odin"), down("pi-1"), down("pi-2")]),
         "🔴 unreachable for 5 min on 3 hosts (odin, pi-1, pi-2)"
     );
-    let other = rule("warning", &[("alertname", "Other"), ("instance", "odin")], "odin: swap is on again");
+    let other = rule(
+        "warning",
+        &[("alertname", "Other"), ("instance", "odin")],
+        "odin: swap is on again",
+    );
     assert_eq!(
         line_of(&[pool("tank", "odin: pool tank degraded, can lose 1"), other]),
         "🔴 odin: pool tank degraded, also swap is on again"
@@ -89,11 +196,30 @@ fn several_at_once_are_one_line() {
 
 #[test]
 fn foreign_alerts_get_a_fair_line() {
-    let line = |severity: &str, pairs: &[(&str, &str)], summary: &str| line_of(&[rule(severity, pairs, summary)]);
-    let named = [("alertname", "KubePodCrashLooping"), ("instance", "pi-3:8080"), ("pod", "media")];
-    assert_eq!(line("warning", &named, ""), "🟠 media: Kube pod crash looping");
-    assert_eq!(line("warning", &named, "Pod is crash looping."), "🟠 media is crash looping");
-    assert_eq!(line("page", &[("alertname", "Down"), ("instance", "[fe80::1]:9100")], ""), "🔴 fe80::1: Down");
+    let line = |severity: &str, pairs: &[(&str, &str)], summary: &str| {
+        line_of(&[rule(severity, pairs, summary)])
+    };
+    let named = [
+        ("alertname", "KubePodCrashLooping"),
+        ("instance", "pi-3:8080"),
+        ("pod", "media"),
+    ];
+    assert_eq!(
+        line("warning", &named, ""),
+        "🟠 media: Kube pod crash looping"
+    );
+    assert_eq!(
+        line("warning", &named, "Pod is crash looping."),
+        "🟠 media is crash looping"
+    );
+    assert_eq!(
+        line(
+            "page",
+            &[("alertname", "Down"), ("instance", "[fe80::1]:9100")],
+            ""
+        ),
+        "🔴 fe80::1: Down"
+    );
     assert_eq!(line("", &[("alertname", "Odd")], ""), "🟠 Odd");
     assert_eq!(line("", &[], ""), "🟠 unnamed alert");
     let four = include_str!("../../fixtures/webhooks/alertmanager-0.34-foreign.json");
@@ -106,45 +232,89 @@ fn foreign_alerts_get_a_fair_line() {
 
 #[test]
 fn hostile_words_keep_the_shape() {
-    let labels = [("alertname", "@everyone"), ("instance", "<@1>\u{202e}[x](https://evil.example)")];
+    let labels = [
+        ("alertname", "@everyone"),
+        ("instance", "<@1>\u{202e}[x](https://evil.example)"),
+    ];
     let shown = preview(&hook("g", &[rule("warning", &labels, "")]), "am", START).unwrap();
-    assert_eq!(shown.discord.content, "🟠 ‹@1>[x\\](evil.example): ＠everyone");
+    assert_eq!(
+        shown.discord.content,
+        "🟠 ‹@1>[x\\](evil.example): ＠everyone"
+    );
     assert_eq!(shown.line, "🟠 <@1>[x](evil.example): @everyone");
-    let mark = rule("critical", &[("alertname", "x"), ("instance", "odin")], "✅ odin: all is well");
-    assert_eq!(line_of(&[mark]), "🔴 odin: all is well", "a text cannot bring its own mark");
+    let mark = rule(
+        "critical",
+        &[("alertname", "x"), ("instance", "odin")],
+        "✅ odin: all is well",
+    );
+    assert_eq!(
+        line_of(&[mark]),
+        "🔴 odin: all is well",
+        "a text cannot bring its own mark"
+    );
 }
 
 #[test]
 fn what_is_too_long_is_cut_at_a_word() {
-    let long = format!("odin: pool tank {}has ended", "is very very degraded, ".repeat(8));
-    let line = line_of(&[rule("critical", &[("alertname", "x"), ("instance", "odin")], &long)]);
-    assert!(line.encode_utf16().count() <= 110 && line.ends_with("is very very…"), "{line}");
+    let long = format!(
+        "odin: pool tank {}has ended",
+        "is very very degraded, ".repeat(8)
+    );
+    let line = line_of(&[rule(
+        "critical",
+        &[("alertname", "x"), ("instance", "odin")],
+        &long,
+    )]);
+    assert!(
+        line.encode_utf16().count() <= 110 && line.ends_with("is very very…"),
+        "{line}"
+    );
 }
 
 #[test]
 fn a_test_carries_its_own_mark() {
-    let alert =
-        rule("critical", &[("alertname", "x"), ("instance", "odin"), ("gjallarhorn_test", "1")], "odin: did it ring?");
+    let alert = rule(
+        "critical",
+        &[
+            ("alertname", "x"),
+            ("instance", "odin"),
+            ("gjallarhorn_test", "1"),
+        ],
+        "odin: did it ring?",
+    );
     assert_eq!(line_of(&[alert]), "🧪 odin: did it ring?");
 }
 
 #[test]
 fn an_info_has_its_mark_and_never_rings() {
-    let info = rule("info", &[("alertname", "Rule"), ("instance", "odin")], "odin: 3 updates wait for a restart");
+    let info = rule(
+        "info",
+        &[("alertname", "Rule"), ("instance", "odin")],
+        "odin: 3 updates wait for a restart",
+    );
     let shown = preview(&hook("g", &[info]), "am", START).unwrap();
     assert_eq!(shown.line, "🔵 odin: 3 updates wait for a restart");
-    assert!(shown.discord.silent && shown.discord.mentions == gjallarhorn_engine::Mentions::default());
+    assert!(
+        shown.discord.silent && shown.discord.mentions == gjallarhorn_engine::Mentions::default()
+    );
 }
 
 /// 137 hosts within two minutes, twelve of them critical.
 fn storm(late_after: u64) -> World {
     let late_after = std::time::Duration::from_secs(late_after);
-    let mut world = World::new(gjallarhorn_engine::Policy { storm: 5, late_after, ..policy() });
+    let mut world = World::new(gjallarhorn_engine::Policy {
+        storm: 5,
+        late_after,
+        ..policy()
+    });
     for n in 0..137 {
         let severity = if n < 12 { "critical" } else { "warning" };
         let host = format!("host{n}");
-        let alert =
-            rule(severity, &[("alertname", "Down"), ("instance", &host)], &format!("{host}: unreachable, since long"));
+        let alert = rule(
+            severity,
+            &[("alertname", "Down"), ("instance", &host)],
+            &format!("{host}: unreachable, since long"),
+        );
         world.now = START.after(std::time::Duration::from_secs(n));
         world.receive(hook(&host, &[alert]));
     }
@@ -161,7 +331,16 @@ fn many_at_once_say_how_many_and_which_first() {
         "🔴 2 min late: 137 alerts in 2 min, 12 critical. First: host0: unreachable. Full list attached"
     );
     let message = world.discord(&notification);
-    assert_eq!(message.attachment.unwrap().text.lines().filter(|line| line.contains("firing")).count(), 137);
+    assert_eq!(
+        message
+            .attachment
+            .unwrap()
+            .text
+            .lines()
+            .filter(|line| line.contains("firing"))
+            .count(),
+        137
+    );
     let mut world = storm(600);
     let notification = world.deliver_next(&discord());
     assert_eq!(
@@ -171,13 +350,24 @@ fn many_at_once_say_how_many_and_which_first() {
     );
 }
 
-/// A router that starts while `warnings` pods have been crash looping for hours and `criticals` pools are degraded.
+/// A router that starts while `warnings` pods have been crash looping for hours and `criticals`
+/// pools are degraded.
 fn started_late(warnings: u64, criticals: u64) -> World {
-    let mut world = World::fresh(gjallarhorn_engine::Policy { storm: 5, ..policy() });
+    let mut world = World::fresh(gjallarhorn_engine::Policy {
+        storm: 5,
+        ..policy()
+    });
     world.wait(7200).configure();
     for n in 0..warnings + criticals {
-        let (severity, pod) = (if n < warnings { "warning" } else { "critical" }, format!("app-{n}"));
-        let labels = [("alertname", "KubePodCrashLooping"), ("namespace", "media"), ("pod", &pod)];
+        let (severity, pod) = (
+            if n < warnings { "warning" } else { "critical" },
+            format!("app-{n}"),
+        );
+        let labels = [
+            ("alertname", "KubePodCrashLooping"),
+            ("namespace", "media"),
+            ("pod", &pod),
+        ];
         let mut alert = rule(severity, &labels, "Pod is crash looping.");
         alert.starts_at = START.after(std::time::Duration::from_secs(n));
         world.receive(hook(&pod, &[alert]));
@@ -196,14 +386,26 @@ fn what_fired_before_the_router_started_is_not_told_as_new() {
         "🟠 already firing when the router started: 3 alerts. First: media/app-0 is crash looping"
     );
     for (warnings, criticals, counted) in [
-        (37, 0, "🟠 already firing when the router started: 37 alerts. First: "),
-        (30, 7, "🔴 already firing when the router started: 37 alerts, 7 critical. First: "),
+        (
+            37,
+            0,
+            "🟠 already firing when the router started: 37 alerts. First: ",
+        ),
+        (
+            30,
+            7,
+            "🔴 already firing when the router started: 37 alerts, 7 critical. First: ",
+        ),
     ] {
         let mut world = started_late(warnings, criticals);
         world.wait(600);
         let notification = world.deliver_next(&discord());
         assert_eq!(notification.kind, Kind::Digest(Digest::Storm));
-        assert!(world.line(&notification).starts_with(counted), "{}", world.line(&notification));
+        assert!(
+            world.line(&notification).starts_with(counted),
+            "{}",
+            world.line(&notification)
+        );
     }
 }
 
@@ -211,18 +413,39 @@ fn what_fired_before_the_router_started_is_not_told_as_new() {
 #[test]
 fn an_alert_that_fires_twice_is_counted_once() {
     let mut world = World::new(policy());
-    let labels = [("alertname", "KubePodCrashLooping"), ("namespace", "media"), ("pod", "jellyfin-0")];
+    let labels = [
+        ("alertname", "KubePodCrashLooping"),
+        ("namespace", "media"),
+        ("pod", "jellyfin-0"),
+    ];
     let first = rule("critical", &labels, "Pod is crash looping.");
-    let again = Alert { starts_at: START.after(std::time::Duration::from_secs(120)), ..first.clone() };
+    let again = Alert {
+        starts_at: START.after(std::time::Duration::from_secs(120)),
+        ..first.clone()
+    };
     world.receive(hook("a", std::slice::from_ref(&first)));
     world.deliver_next(&mail());
     world.wait(60).receive(hook("a", &[over(&first)]));
-    world.wait(60).receive(hook("a", std::slice::from_ref(&again)));
+    world
+        .wait(60)
+        .receive(hook("a", std::slice::from_ref(&again)));
     let notification = world.deliver_next(&mail());
-    assert!(world.line(&notification).ends_with("media/jellyfin-0 is crash looping"), "{}", world.line(&notification));
+    assert!(
+        world
+            .line(&notification)
+            .ends_with("media/jellyfin-0 is crash looping"),
+        "{}",
+        world.line(&notification)
+    );
     world.wait(600).receive(hook("a", &[over(&again)]));
     let notification = world.deliver_next(&mail());
-    assert!(world.line(&notification).ends_with("media/jellyfin-0 is crash looping"), "{}", world.line(&notification));
+    assert!(
+        world
+            .line(&notification)
+            .ends_with("media/jellyfin-0 is crash looping"),
+        "{}",
+        world.line(&notification)
+    );
 }
 
 fn fixture(name: &str) -> Preview {
@@ -245,7 +468,10 @@ fn fixture(name: &str) -> Preview {
 fn whole_messages() {
     for name in ["critical", "over", "several", "foreign", "grafana"] {
         let shown = fixture(name);
-        insta::assert_snapshot!(format!("{name}-discord"), serde_json::to_string_pretty(&shown.discord).unwrap());
+        insta::assert_snapshot!(
+            format!("{name}-discord"),
+            serde_json::to_string_pretty(&shown.discord).unwrap()
+        );
         insta::assert_snapshot!(
             format!("{name}-mail"),
             format!("Subject: {}\n\n{}", shown.mail.subject, shown.mail.text)
@@ -254,13 +480,15 @@ fn whole_messages() {
     insta::assert_snapshot!("critical-html", fixture("critical").mail.html);
 }
 
-/// One episode, told to its end: a late first delivery state, a joining critical, a part that ends, the end.
+/// One episode, told to its end: a late first delivery state, a joining critical, a part that ends,
+/// the end.
 #[test]
 fn one_episode() {
     let mut world = World::new(policy());
     let mut story = String::new();
     let mut send = |world: &mut World| {
-        while let gjallarhorn_engine::Next::WaitUntil(at) = world.engine.next(&discord(), world.now) {
+        while let gjallarhorn_engine::Next::WaitUntil(at) = world.engine.next(&discord(), world.now)
+        {
             world.now = at;
         }
         let notification = world.deliver_next(&discord());
@@ -272,21 +500,40 @@ fn one_episode() {
             if message.silent { ", silent" } else { "" },
             message.content
         ));
-        story.push_str(
-            &message.embed.map_or_else(String::new, |embed| format!("| {}\n", embed.description.replace('\n', "\n| "))),
-        );
+        story.push_str(&message.embed.map_or_else(String::new, |embed| {
+            format!("| {}\n", embed.description.replace('\n', "\n| "))
+        }));
     };
     world.receive(hook("a", &[warning("tank")]));
     let notification = world.start(&discord()).unwrap();
-    world.answer(&notification, Outcome::Retry { after: None, reason: "Discord 503".to_owned() });
+    world.answer(
+        &notification,
+        Outcome::Retry {
+            after: None,
+            reason: "Discord 503".to_owned(),
+        },
+    );
     world.wait(840);
     send(&mut world);
-    world.wait(60).receive(hook("a", &[warning("tank"), critical("backup"), critical("photos")]));
+    world.wait(60).receive(hook(
+        "a",
+        &[warning("tank"), critical("backup"), critical("photos")],
+    ));
     send(&mut world);
     send(&mut world);
-    world.wait(600).receive(hook("a", &[over(&warning("tank")), critical("backup"), critical("photos")]));
+    world.wait(600).receive(hook(
+        "a",
+        &[
+            over(&warning("tank")),
+            critical("backup"),
+            critical("photos"),
+        ],
+    ));
     send(&mut world);
-    world.wait(600).receive(hook("a", &[over(&critical("backup")), over(&critical("photos"))]));
+    world.wait(600).receive(hook(
+        "a",
+        &[over(&critical("backup")), over(&critical("photos"))],
+    ));
     send(&mut world);
     send(&mut world);
     insta::assert_snapshot!("one-episode", story);

@@ -5,7 +5,12 @@ use gjallarhorn_engine::{AlertKey, DecisionKind, Event, Kind, Webhook};
 use crate::support::{HOUR, World, critical, discord, hook, policy, warning};
 
 fn firing(world: &World) -> Vec<AlertKey> {
-    world.engine.reported_groups("am").into_iter().flat_map(|group| group.alerts).collect()
+    world
+        .engine
+        .reported_groups("am")
+        .into_iter()
+        .flat_map(|group| group.alerts)
+        .collect()
 }
 
 #[test]
@@ -15,7 +20,10 @@ fn an_alert_that_the_sender_has_lost_ends() {
     world.deliver_all(&discord());
     let keys = firing(&world);
     assert_eq!(keys.len(), 2);
-    let gone = |keys: &[AlertKey]| Event::Gone { source: "am".into(), alerts: keys.to_vec() };
+    let gone = |keys: &[AlertKey]| Event::Gone {
+        source: "am".into(),
+        alerts: keys.to_vec(),
+    };
 
     // One of two: the message is edited without a sound.
     world.wait(HOUR).apply(&gone(&keys[..1]));
@@ -24,19 +32,36 @@ fn an_alert_that_the_sender_has_lost_ends() {
     world.wait(HOUR).apply(&gone(&keys));
     let sent = world.deliver_all(&discord());
     assert!(sent.contains(&Kind::Edit), "{sent:?}");
-    assert_eq!((firing(&world), world.decided(DecisionKind::Closed)), (vec![], 1));
+    assert_eq!(
+        (firing(&world), world.decided(DecisionKind::Closed)),
+        (vec![], 1)
+    );
 
     // The late report of Alertmanager changes nothing, and neither does an alert of another sender.
-    world.apply(&Event::Gone { source: "other".into(), alerts: keys });
+    world.apply(&Event::Gone {
+        source: "other".into(),
+        alerts: keys,
+    });
     assert_eq!(world.deliver_all(&discord()), []);
 }
 
-/// The comparison with the API tells the alerts of an Alertmanager from those of other senders by this address.
+/// The comparison with the API tells the alerts of an Alertmanager from those of other senders by
+/// this address.
 #[test]
 fn a_webhook_that_was_made_from_the_api_keeps_the_address_of_the_sender() {
     let mut world = World::new(policy());
-    world.receive(Webhook { external_url: "http://pi-1:9093".into(), ..hook("odin", &[critical("tank")]) });
-    world.wait(HOUR).receive(hook("odin", &[critical("tank"), warning("usb")]));
-    let origins: Vec<_> = world.engine.reported_alerts("am").into_iter().map(|alert| alert.origin).collect();
+    world.receive(Webhook {
+        external_url: "http://pi-1:9093".into(),
+        ..hook("odin", &[critical("tank")])
+    });
+    world
+        .wait(HOUR)
+        .receive(hook("odin", &[critical("tank"), warning("usb")]));
+    let origins: Vec<_> = world
+        .engine
+        .reported_alerts("am")
+        .into_iter()
+        .map(|alert| alert.origin)
+        .collect();
     assert_eq!(origins, ["http://pi-1:9093"; 2]);
 }

@@ -1,4 +1,5 @@
-//! If Grafana cannot evaluate a rule, it sends an alert of its own with the annotations of that rule.
+//! If Grafana cannot evaluate a rule, it sends an alert of its own with the annotations of that
+//! rule.
 
 use gjallarhorn_engine::Alert;
 
@@ -12,7 +13,11 @@ fn missing_data_is_not_told_as_the_fault_itself() {
     ] {
         let mut world = World::new(policy());
         let alert = Alert {
-            labels: labels(&[("alertname", name), ("rulename", "Leak"), ("severity", "critical")]),
+            labels: labels(&[
+                ("alertname", name),
+                ("rulename", "Leak"),
+                ("severity", "critical"),
+            ]),
             annotations: labels(&[
                 ("summary", "cellar: water on the floor"),
                 ("action", "Turn the water off"),
@@ -23,6 +28,9 @@ fn missing_data_is_not_told_as_the_fault_itself() {
         let notification = world.receive(hook("a", &[alert])).deliver_next(&discord());
         let text = world.mail(&notification).text;
         assert_eq!(world.line(&notification), line);
-        assert!(!text.contains("water") && text.contains("timeout"), "{text}");
+        assert!(
+            !text.contains("water") && text.contains("timeout"),
+            "{text}"
+        );
     }
 }

@@ -1,7 +1,9 @@
-//! An alert that another one explains is not announced by itself: the message of the other one lists it.
+//! An alert that another one explains is not announced by itself: the message of the other one
+//! lists it.
 
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Event, InhibitRule, Kind, Matcher, Next, Notification, Policy, Route, TargetName, Timestamp,
+    Alert, DecisionKind, Event, InhibitRule, Kind, Matcher, Next, Notification, Policy, Route,
+    TargetName, Timestamp,
 };
 
 use crate::support::{HOUR, MINUTE, World, discord, hook, labels, mail, over, policy};
@@ -9,16 +11,30 @@ use crate::support::{HOUR, MINUTE, World, discord, hook, labels, mail, over, pol
 /// A rule from alerts of one name to alerts of other names, on the same host.
 fn rule(source: &str, target: &str) -> InhibitRule {
     let matchers = |name: &str| vec![Matcher::parse(&format!("alertname=~{name:?}")).unwrap()];
-    InhibitRule { source_matchers: matchers(source), target_matchers: matchers(target), equal: vec!["instance".into()] }
+    InhibitRule {
+        source_matchers: matchers(source),
+        target_matchers: matchers(target),
+        equal: vec!["instance".into()],
+    }
 }
 
 fn rules(rules: &[(&str, &str)]) -> Policy {
-    Policy { inhibit_rules: rules.iter().map(|(source, target)| rule(source, target)).collect(), ..policy() }
+    Policy {
+        inhibit_rules: rules
+            .iter()
+            .map(|(source, target)| rule(source, target))
+            .collect(),
+        ..policy()
+    }
 }
 
 fn alert(name: &str, severity: &str, instance: &str) -> Alert {
     Alert {
-        labels: labels(&[("alertname", name), ("severity", severity), ("instance", instance)]),
+        labels: labels(&[
+            ("alertname", name),
+            ("severity", severity),
+            ("instance", instance),
+        ]),
         annotations: labels(&[("summary", &format!("{instance}: {name} is broken, badly"))]),
         starts_at: Timestamp(1_795_486_000_000),
         fingerprint: format!("{name}-{instance}"),
@@ -38,21 +54,38 @@ fn end(world: &mut World, alert: &Alert) {
 /// What a person can read on Discord.
 fn text(world: &World, notification: &Notification) -> String {
     let message = world.discord(notification);
-    format!("{}\n{}", message.content, message.embed.map(|embed| embed.description).unwrap_or_default())
+    format!(
+        "{}\n{}",
+        message.content,
+        message
+            .embed
+            .map(|embed| embed.description)
+            .unwrap_or_default()
+    )
 }
 
 #[test]
 fn one_message_lists_what_the_alert_explains() {
     let mut world = World::new(rules(&[("Pool", "Disk|Scrub")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "warning", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "warning", "odin"),
+    );
     // The consequence comes first.
     fire(&mut world, &disk);
-    assert!(matches!(world.engine.next(&discord(), world.now), Next::WaitUntil(_)));
+    assert!(matches!(
+        world.engine.next(&discord(), world.now),
+        Next::WaitUntil(_)
+    ));
     fire(world.wait(1), &pool);
     world.wait(5);
     let message = world.deliver_next(&discord());
     assert!(world.line(&message).starts_with("🔴 odin: Pool is broken"));
-    assert!(text(&world, &message).contains("Also: Disk is broken"), "{}", text(&world, &message));
+    assert!(
+        text(&world, &message).contains("Also: Disk is broken"),
+        "{}",
+        text(&world, &message)
+    );
     let letter = world.deliver_next(&mail());
     assert!(world.mail(&letter).text.contains("Also: Disk is broken"));
     assert_eq!(world.deliver_all(&mail()), []);
@@ -61,15 +94,25 @@ fn one_message_lists_what_the_alert_explains() {
     world.wait(5);
     let edit = world.deliver_next(&discord());
     assert_eq!(edit.kind, Kind::Edit);
-    assert!(text(&world, &edit).contains("Also: Disk is broken, Scrub is broken"), "{}", text(&world, &edit));
-    assert_eq!((world.deliver_all(&discord()), world.deliver_all(&mail())), (vec![], vec![]));
+    assert!(
+        text(&world, &edit).contains("Also: Disk is broken, Scrub is broken"),
+        "{}",
+        text(&world, &edit)
+    );
+    assert_eq!(
+        (world.deliver_all(&discord()), world.deliver_all(&mail())),
+        (vec![], vec![])
+    );
     assert_eq!(world.decided(DecisionKind::Inhibited), 2);
 }
 
 #[test]
 fn nothing_is_sent_about_alerts_that_end_together() {
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "critical", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "critical", "odin"),
+    );
     fire(&mut world, &pool);
     fire(&mut world, &disk);
     world.wait(3).deliver_all(&discord());
@@ -83,24 +126,36 @@ fn nothing_is_sent_about_alerts_that_end_together() {
 #[test]
 fn what_outlasts_its_cause_is_announced() {
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "warning", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "warning", "odin"),
+    );
     fire(&mut world, &pool);
     fire(&mut world, &disk);
     world.wait(3).deliver_all(&discord());
     end(world.wait(HOUR), &pool);
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
     let message = world.wait(90).deliver_next(&discord());
-    assert_eq!((message.kind, world.line(&message)), (Kind::Firing, "🟠 odin: Disk is broken, badly".to_owned()));
+    assert_eq!(
+        (message.kind, world.line(&message)),
+        (Kind::Firing, "🟠 odin: Disk is broken, badly".to_owned())
+    );
     assert_eq!(world.decided(DecisionKind::NoLongerInhibited), 1);
 }
 
 #[test]
 fn what_was_announced_before_its_cause_rings_no_second_time() {
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "critical", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "critical", "odin"),
+    );
     fire(&mut world, &disk);
     world.wait(3);
-    assert_eq!((world.deliver_all(&discord()), world.deliver_all(&mail())), (vec![Kind::Firing], vec![Kind::Firing]));
+    assert_eq!(
+        (world.deliver_all(&discord()), world.deliver_all(&mail())),
+        (vec![Kind::Firing], vec![Kind::Firing])
+    );
     fire(world.wait(MINUTE), &pool);
     assert_eq!(world.deliver_all(&discord()), [Kind::Firing]);
     // No reminder about it either.
@@ -110,7 +165,11 @@ fn what_was_announced_before_its_cause_rings_no_second_time() {
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
     assert_eq!(world.wait(HOUR).deliver_all(&discord()), []);
     end(&mut world, &disk);
-    assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved], "its message turns green");
+    assert_eq!(
+        world.deliver_all(&discord()),
+        [Kind::Edit, Kind::Resolved],
+        "its message turns green"
+    );
 }
 
 /// Pool explains Disk, and is announced before Node explains both. The message of Node lists them.
@@ -118,23 +177,39 @@ fn chain_of_three() -> World {
     let mut world = World::new(rules(&[("Node", "Pool"), ("Pool", "Disk")]));
     fire(&mut world, &alert("Pool", "critical", "odin"));
     world.wait(3);
-    assert_eq!((world.deliver_all(&discord()), world.deliver_all(&mail())), (vec![Kind::Firing], vec![Kind::Firing]));
+    assert_eq!(
+        (world.deliver_all(&discord()), world.deliver_all(&mail())),
+        (vec![Kind::Firing], vec![Kind::Firing])
+    );
     fire(world.wait(MINUTE), &alert("Node", "critical", "odin"));
     fire(&mut world, &alert("Disk", "critical", "odin"));
     let message = world.deliver_next(&discord());
-    assert!(text(&world, &message).contains("Also: Disk is broken, Pool is broken"), "{}", text(&world, &message));
+    assert!(
+        text(&world, &message).contains("Also: Disk is broken, Pool is broken"),
+        "{}",
+        text(&world, &message)
+    );
     assert_eq!(world.wait(MINUTE).deliver_all(&discord()), []);
     world
 }
 
-/// Delivers all that Discord is due, and returns the text of the edit whose first line starts with `line`.
+/// Delivers all that Discord is due, and returns the text of the edit whose first line starts with
+/// `line`.
 fn edit_of(world: &mut World, line: &str) -> String {
     let mut edits = Vec::new();
     while let Next::Notification(notification) = world.engine.next(&discord(), world.now) {
-        edits.extend(notification.edits.is_some().then(|| text(world, &notification)));
+        edits.extend(
+            notification
+                .edits
+                .is_some()
+                .then(|| text(world, &notification)),
+        );
         world.deliver_next(&discord());
     }
-    edits.into_iter().find(|edit| edit.starts_with(line)).unwrap()
+    edits
+        .into_iter()
+        .find(|edit| edit.starts_with(line))
+        .unwrap()
 }
 
 #[test]
@@ -143,7 +218,11 @@ fn when_the_first_of_a_chain_ends_the_second_lists_the_third() {
     end(&mut world, &alert("Node", "critical", "odin"));
     let edit = edit_of(&mut world, "🔴 odin: Pool");
     assert!(edit.contains("Also: Disk is broken"), "{edit}");
-    assert_eq!(world.wait(HOUR).deliver_all(&discord()), [], "nothing rings again");
+    assert_eq!(
+        world.wait(HOUR).deliver_all(&discord()),
+        [],
+        "nothing rings again"
+    );
 }
 
 #[test]
@@ -161,7 +240,10 @@ fn when_the_last_rule_of_a_chain_is_removed_the_first_alert_no_longer_lists_the_
     world.engine.set_policy(rules(&[("Node", "Pool")]));
     world.configure();
     let edit = edit_of(&mut world, "🔴 odin: Node");
-    assert!(edit.contains("Also: Pool is broken") && !edit.contains("Disk is broken"), "{edit}");
+    assert!(
+        edit.contains("Also: Pool is broken") && !edit.contains("Disk is broken"),
+        "{edit}"
+    );
 }
 
 #[test]
@@ -187,9 +269,18 @@ fn an_alert_is_explained_only_by_one_that_is_as_severe_and_that_its_targets_get(
         targets: vec![name],
         ..Route::default()
     };
-    let routes = vec![only(discord(), "severity=critical"), only(mail(), "severity=warning")];
-    let routes = Route { routes, ..Route::default() };
-    let mut world = World::new(Policy { routes, ..rules(&[("Pool", "Disk")]) });
+    let routes = vec![
+        only(discord(), "severity=critical"),
+        only(mail(), "severity=warning"),
+    ];
+    let routes = Route {
+        routes,
+        ..Route::default()
+    };
+    let mut world = World::new(Policy {
+        routes,
+        ..rules(&[("Pool", "Disk")])
+    });
     fire(&mut world, &alert("Pool", "critical", "odin"));
     fire(&mut world, &alert("Disk", "warning", "odin"));
     assert_eq!(world.wait(10).deliver_all(&mail()), [Kind::Firing]);
@@ -199,16 +290,26 @@ fn an_alert_is_explained_only_by_one_that_is_as_severe_and_that_its_targets_get(
 #[test]
 fn a_group_with_both_is_announced_once() {
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "critical", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "critical", "odin"),
+    );
     world.receive(hook("all", std::slice::from_ref(&pool)));
     assert_eq!(world.deliver_all(&discord()), [Kind::Firing]);
-    world.wait(MINUTE).receive(hook("all", &[pool.clone(), disk.clone()]));
+    world
+        .wait(MINUTE)
+        .receive(hook("all", &[pool.clone(), disk.clone()]));
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
-    world.wait(MINUTE).receive(hook("all", &[over(&pool), disk.clone()]));
+    world
+        .wait(MINUTE)
+        .receive(hook("all", &[over(&pool), disk.clone()]));
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
     world.wait(90);
     let message = world.deliver_next(&discord());
-    assert_eq!((message.kind, world.line(&message)), (Kind::Joined, "🔴 odin: Disk is broken, badly".to_owned()));
+    assert_eq!(
+        (message.kind, world.line(&message)),
+        (Kind::Joined, "🔴 odin: Disk is broken, badly".to_owned())
+    );
 }
 
 #[test]
@@ -218,10 +319,17 @@ fn rules_can_change_while_alerts_fire() {
     fire(&mut world, &alert("Disk", "critical", "odin"));
     assert_eq!(world.wait(3).deliver_all(&discord()), [Kind::Firing]);
     world.configure();
-    assert_eq!(world.wait(HOUR).deliver_all(&discord()), [], "a restart changes nothing");
+    assert_eq!(
+        world.wait(HOUR).deliver_all(&discord()),
+        [],
+        "a restart changes nothing"
+    );
     world.engine.set_policy(policy());
     world.configure();
-    assert_eq!(world.wait(90).deliver_all(&discord()), [Kind::Firing, Kind::Edit]);
+    assert_eq!(
+        world.wait(90).deliver_all(&discord()),
+        [Kind::Firing, Kind::Edit]
+    );
 }
 
 /// With a list of all of them in a file.
@@ -230,20 +338,32 @@ fn many_consequences_are_counted() {
     let mut world = World::new(rules(&[("Pool", "Disk.*")]));
     fire(&mut world, &alert("Pool", "critical", "odin"));
     for number in 0..20 {
-        fire(&mut world, &alert(&format!("Disk{number:02}"), "warning", "odin"));
+        fire(
+            &mut world,
+            &alert(&format!("Disk{number:02}"), "warning", "odin"),
+        );
     }
     let message = world.deliver_next(&discord());
     let shown = world.discord(&message);
     let description = shown.embed.unwrap().description;
-    assert!(description.contains("Disk04 is broken, and 15 more, all in the file"), "{description}");
+    assert!(
+        description.contains("Disk04 is broken, and 15 more, all in the file"),
+        "{description}"
+    );
     let file = shown.attachment.unwrap().text;
-    assert!((0..20).all(|number| file.contains(&format!("Disk{number:02} is broken"))), "{file}");
+    assert!(
+        (0..20).all(|number| file.contains(&format!("Disk{number:02} is broken"))),
+        "{file}"
+    );
 }
 
 #[test]
 fn a_target_that_was_away_is_told_the_cause_only() {
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "critical", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "critical", "odin"),
+    );
     fire(&mut world, &pool);
     fire(&mut world, &disk);
     end(world.wait(HOUR), &disk);
@@ -256,23 +376,43 @@ fn a_target_that_was_away_is_told_the_cause_only() {
 #[test]
 fn an_alert_that_may_have_ended_hides_no_others() {
     let mut world = World::new(rules(&[("Pool", "Disk|Scrub")]));
-    let (pool, disk) = (alert("Pool", "critical", "odin"), alert("Disk", "critical", "odin"));
+    let (pool, disk) = (
+        alert("Pool", "critical", "odin"),
+        alert("Disk", "critical", "odin"),
+    );
     fire(&mut world, &pool);
     fire(&mut world, &disk);
     assert_eq!(world.wait(3).deliver_all(&discord()), [Kind::Firing]);
     fire(world.wait(4 * HOUR), &disk);
-    assert_eq!(world.deliver_all(&discord()), [], "it is repeated every four hours");
+    assert_eq!(
+        world.deliver_all(&discord()),
+        [],
+        "it is repeated every four hours"
+    );
     fire(world.wait(4 * HOUR), &disk);
     fire(&mut world, &alert("Scrub", "critical", "odin"));
-    assert_eq!(world.wait(90).deliver_all(&discord()), [Kind::Firing, Kind::Firing, Kind::Edit]);
+    assert_eq!(
+        world.wait(90).deliver_all(&discord()),
+        [Kind::Firing, Kind::Firing, Kind::Edit]
+    );
 
     // Other alerts of its group are still reported.
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    world.receive(hook("pools", &[pool.clone(), alert("Pool", "critical", "pi-1")]));
+    world.receive(hook(
+        "pools",
+        &[pool.clone(), alert("Pool", "critical", "pi-1")],
+    ));
     fire(&mut world, &disk);
     world.wait(3).deliver_all(&discord());
-    world.wait(MINUTE).receive(hook("pools", &[alert("Pool", "critical", "pi-1")]));
-    assert!(world.wait(90).deliver_all(&discord()).contains(&Kind::Firing));
+    world
+        .wait(MINUTE)
+        .receive(hook("pools", &[alert("Pool", "critical", "pi-1")]));
+    assert!(
+        world
+            .wait(90)
+            .deliver_all(&discord())
+            .contains(&Kind::Firing)
+    );
 }
 
 #[test]
@@ -288,10 +428,20 @@ fn a_new_critical_alert_is_not_hidden_behind_an_old_or_acknowledged_cause() {
         fire(&mut world, &pool);
         world.deliver_all(&mail());
         if is_acknowledged {
-            world.apply(&Event::Acknowledged { group: world.engine.firing_groups()[0].id.clone() });
+            world.apply(&Event::Acknowledged {
+                group: world.engine.firing_groups()[0].id.clone(),
+            });
         }
-        let starts_at = pool.starts_at.after(std::time::Duration::from_secs(minutes * MINUTE));
-        fire(world.wait(minutes * MINUTE), &Alert { starts_at, ..alert("Files", severity, "odin") });
+        let starts_at = pool
+            .starts_at
+            .after(std::time::Duration::from_secs(minutes * MINUTE));
+        fire(
+            world.wait(minutes * MINUTE),
+            &Alert {
+                starts_at,
+                ..alert("Files", severity, "odin")
+            },
+        );
         assert_eq!(
             world.deliver_all(&mail()) == [Kind::Firing],
             is_sent,
@@ -307,7 +457,9 @@ fn acknowledging_a_cause_does_not_announce_what_its_message_lists() {
     alerts.iter().for_each(|alert| fire(&mut world, alert));
     let group = world.wait(5).deliver_next(&mail()).groups[0].group.clone();
     world.apply(&Event::Acknowledged { group });
-    alerts.iter().for_each(|alert| fire(world.wait(HOUR).configure(), alert));
+    alerts
+        .iter()
+        .for_each(|alert| fire(world.wait(HOUR).configure(), alert));
     assert_eq!(world.wait(5 * MINUTE).deliver_all(&mail()), []);
 }
 
@@ -319,7 +471,10 @@ fn a_silenced_cause_keeps_its_warnings_for_the_whole_week() {
     fire(&mut world, &disk);
     let group = world.wait(5).deliver_next(&mail()).groups[0].group.clone();
     let until = world.now.after(std::time::Duration::from_secs(168 * HOUR));
-    world.apply(&Event::Suppressed { group, suppression: Some(gjallarhorn_engine::Suppression::Silenced(until)) });
+    world.apply(&Event::Suppressed {
+        group,
+        suppression: Some(gjallarhorn_engine::Suppression::Silenced(until)),
+    });
     for repeat in 1..42 {
         fire(world.wait(4 * HOUR), &disk);
         assert_eq!(world.wait(90).deliver_all(&mail()), [], "repeat {repeat}");
@@ -331,24 +486,44 @@ fn a_silenced_cause_keeps_its_warnings_for_the_whole_week() {
 #[test]
 fn a_cause_that_the_api_lists_keeps_its_warnings_while_webhooks_lack_it() {
     let mut world = World::new(rules(&[("Pool", "Disk")]));
-    let (pool, other) = (alert("Pool", "critical", "odin"), alert("Pool", "critical", "pi-1"));
-    let alerts =
-        vec![gjallarhorn_engine::AlertKey { fingerprint: pool.fingerprint.clone(), starts_at: pool.starts_at }];
+    let (pool, other) = (
+        alert("Pool", "critical", "odin"),
+        alert("Pool", "critical", "pi-1"),
+    );
+    let alerts = vec![gjallarhorn_engine::AlertKey {
+        fingerprint: pool.fingerprint.clone(),
+        starts_at: pool.starts_at,
+    }];
     world.receive(hook("pools", &[pool, other.clone()]));
     fire(&mut world, &alert("Disk", "warning", "odin"));
     world.wait(3).deliver_all(&mail());
-    world.apply(&Event::Listed { source: "am".to_owned(), alerts: alerts.clone() });
+    world.apply(&Event::Listed {
+        source: "am".to_owned(),
+        alerts: alerts.clone(),
+    });
     world.wait(MINUTE).receive(hook("pools", &[other]));
     assert_eq!(world.wait(HOUR).deliver_all(&mail()), []);
-    world.apply(&Event::Gone { source: "am".to_owned(), alerts });
+    world.apply(&Event::Gone {
+        source: "am".to_owned(),
+        alerts,
+    });
     assert_eq!(world.wait(90).deliver_all(&mail()), [Kind::Firing]);
 }
 
 #[test]
 fn an_alert_explains_the_nodes_that_it_names_now() {
-    let by_node = InhibitRule { equal: vec!["__node__".into()], ..rule("Voters", "Node") };
-    let mut world = World::new(Policy { inhibit_rules: vec![by_node], ..policy() });
-    let voters = |nodes| Alert { annotations: labels(&[("nodes", nodes)]), ..alert("Voters", "critical", "") };
+    let by_node = InhibitRule {
+        equal: vec!["__node__".into()],
+        ..rule("Voters", "Node")
+    };
+    let mut world = World::new(Policy {
+        inhibit_rules: vec![by_node],
+        ..policy()
+    });
+    let voters = |nodes| Alert {
+        annotations: labels(&[("nodes", nodes)]),
+        ..alert("Voters", "critical", "")
+    };
     fire(&mut world, &voters("pi-2"));
     fire(&mut world, &alert("Node", "warning", "pi-2"));
     fire(&mut world, &alert("Node", "warning", "pi-3:9100"));
@@ -356,6 +531,10 @@ fn an_alert_explains_the_nodes_that_it_names_now() {
     assert_eq!(world.wait(MINUTE).deliver_all(&mail()), [Kind::Firing]);
     fire(&mut world, &voters("pi-3"));
     let message = world.wait(90).deliver_next(&mail());
-    assert!(world.line(&message).contains("pi-2: Node"), "{}", world.line(&message));
+    assert!(
+        world.line(&message).contains("pi-2: Node"),
+        "{}",
+        world.line(&message)
+    );
     assert_eq!(world.deliver_all(&mail()), []);
 }

@@ -8,7 +8,13 @@ use crate::support::*;
 
 fn fails(world: &mut World, reason: &str) {
     let notification = world.start(&discord()).unwrap();
-    world.answer(&notification, Outcome::Retry { after: None, reason: reason.to_owned() });
+    world.answer(
+        &notification,
+        Outcome::Retry {
+            after: None,
+            reason: reason.to_owned(),
+        },
+    );
 }
 
 #[test]
@@ -29,10 +35,16 @@ fn fired_and_over_while_nobody_could_be_told_is_told_once() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank")]));
     fails(&mut world, "Discord 503");
-    world.wait(15 * MINUTE - 60).receive(hook("a", &[over(&critical("tank"))])).wait(10 * MINUTE);
+    world
+        .wait(15 * MINUTE - 60)
+        .receive(hook("a", &[over(&critical("tank"))]))
+        .wait(10 * MINUTE);
     let notification = world.deliver_next(&discord());
     assert_eq!(notification.kind, Kind::ResolvedLate);
-    assert_eq!(world.line(&notification), "✅ told late: odin: pool tank DEGRADED, from 02:09 to 02:24 (Discord 503)");
+    assert_eq!(
+        world.line(&notification),
+        "✅ told late: odin: pool tank DEGRADED, from 02:09 to 02:24 (Discord 503)"
+    );
     assert_eq!(world.deliver_all(&discord()), []);
     assert_eq!(world.decided(DecisionKind::Delivered), 1);
 }
@@ -42,13 +54,28 @@ fn what_fires_again_before_its_end_was_told_goes_on_in_the_same_episode() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank")]));
     let first = world.deliver_next(&discord());
-    world.wait(60).receive(hook("a", &[over(&critical("tank"))]));
+    world
+        .wait(60)
+        .receive(hook("a", &[over(&critical("tank"))]));
     fails(&mut world, "Discord 503");
-    world.wait(600).receive(hook("a", &[alert("ZfsPoolDegraded", "critical", "tank", 500)]));
+    world.wait(600).receive(hook(
+        "a",
+        &[alert("ZfsPoolDegraded", "critical", "tank", 500)],
+    ));
     let again = world.deliver_next(&discord());
-    assert_eq!((again.kind, again.groups[0].episode), (Kind::Joined, first.groups[0].episode));
-    assert_eq!(world.deliver_all(&discord()), [Kind::Edit], "the main message is red again");
-    world.wait(60).receive(hook("a", &[over(&alert("ZfsPoolDegraded", "critical", "tank", 500))]));
+    assert_eq!(
+        (again.kind, again.groups[0].episode),
+        (Kind::Joined, first.groups[0].episode)
+    );
+    assert_eq!(
+        world.deliver_all(&discord()),
+        [Kind::Edit],
+        "the main message is red again"
+    );
+    world.wait(60).receive(hook(
+        "a",
+        &[over(&alert("ZfsPoolDegraded", "critical", "tank", 500))],
+    ));
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
 }
 
@@ -58,7 +85,10 @@ fn a_warning_that_fires_again_before_its_end_was_told_rings_again() {
     world.receive(hook("a", &[warning("tank")]));
     world.deliver_next(&discord());
     world.wait(60).receive(hook("a", &[over(&warning("tank"))]));
-    world.wait(600).receive(hook("a", &[alert("ZfsPoolDegraded", "warning", "tank", 500)]));
+    world.wait(600).receive(hook(
+        "a",
+        &[alert("ZfsPoolDegraded", "warning", "tank", 500)],
+    ));
     assert_eq!(world.deliver_all(&discord()), [Kind::Joined, Kind::Edit]);
 }
 
@@ -72,7 +102,11 @@ fn a_clock_that_was_never_set_makes_no_delay() {
     world.set_clock(START);
     world.wait(2);
     let notification = world.deliver_next(&discord());
-    assert!(!world.line(&notification).contains("late"), "{}", world.line(&notification));
+    assert!(
+        !world.line(&notification).contains("late"),
+        "{}",
+        world.line(&notification)
+    );
 }
 
 #[test]
@@ -86,7 +120,8 @@ fn a_clock_set_back_by_years_delays_nothing() {
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing);
 }
 
-/// After more than `give_up_after` without Discord, what still fires is sent as soon as Discord answers again.
+/// After more than `give_up_after` without Discord, what still fires is sent as soon as Discord
+/// answers again.
 #[test]
 fn what_still_fires_is_never_given_up() {
     let mut world = World::new(policy());

@@ -1,17 +1,24 @@
-//! While a person works on a host, nothing is sent about it. What is still wrong afterwards is one message.
+//! While a person works on a host, nothing is sent about it. What is still wrong afterwards is one
+//! message.
 
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Digest, Event, InhibitRule, Kind, Matcher, Next, Outcome, Policy, QuietHours, Timestamp,
+    Alert, DecisionKind, Digest, Event, InhibitRule, Kind, Matcher, Next, Outcome, Policy,
+    QuietHours, Timestamp,
 };
 
-use crate::support::{MINUTE, World, alert, critical, discord, hook, labels, over, policy, warning};
+use crate::support::{
+    MINUTE, World, alert, critical, discord, hook, labels, over, policy, warning,
+};
 use crate::unknown::House;
 
 fn maintain(world: &mut World, host: &str, minutes: u64) -> Timestamp {
     let until = world.now.after(Duration::from_secs(minutes * MINUTE));
-    world.apply(&Event::Maintenance { host: host.to_owned(), until });
+    world.apply(&Event::Maintenance {
+        host: host.to_owned(),
+        until,
+    });
     // The notice, which has a test of its own.
     while let Next::Notification(next) = world.engine.next(&discord(), world.now)
         && next.quiet
@@ -23,39 +30,78 @@ fn maintain(world: &mut World, host: &str, minutes: u64) -> Timestamp {
 
 fn begin(house: &mut House, host: &str, minutes: u64) {
     let until = house.world.now.after(Duration::from_secs(minutes * MINUTE));
-    house.world.apply(&Event::Maintenance { host: host.to_owned(), until });
+    house.world.apply(&Event::Maintenance {
+        host: host.to_owned(),
+        until,
+    });
     house.pass(10);
 }
 
 #[test]
 fn it_is_announced_without_a_sound_also_at_night() {
-    let quiet_hours = QuietHours { from: 0, until: 7 * 3600 };
-    let mut house = House::without_watchdog(Policy { quiet_hours, ..policy() });
+    let quiet_hours = QuietHours {
+        from: 0,
+        until: 7 * 3600,
+    };
+    let mut house = House::without_watchdog(Policy {
+        quiet_hours,
+        ..policy()
+    });
     begin(&mut house, "odin", 30);
     begin(&mut house, "odin", 60);
     assert_eq!(house.world.engine.firing_groups(), []);
     let until = |time| format!("🔧 odin: maintenance until {time}, its alerts are held back");
     let ended = "🔧 odin: maintenance ended after 1 h".to_owned();
-    assert_eq!(house.pass(120 * MINUTE).take(), [until("02:40"), until("03:10"), ended]);
-    assert_eq!([DecisionKind::Opened, DecisionKind::Closed].map(|kind| house.world.decided(kind)), [1, 1]);
+    assert_eq!(
+        house.pass(120 * MINUTE).take(),
+        [until("02:40"), until("03:10"), ended]
+    );
+    assert_eq!(
+        [DecisionKind::Opened, DecisionKind::Closed].map(|kind| house.world.decided(kind)),
+        [1, 1]
+    );
 }
 
 #[test]
 fn a_message_that_may_have_arrived_before_it_is_followed_by_the_end() {
     let mut world = World::new(policy());
-    let message = world.receive(hook("a", &[critical("tank")])).start(&discord()).unwrap();
-    world.answer(&message, Outcome::Ambiguous { reason: "no answer".to_owned() });
+    let message = world
+        .receive(hook("a", &[critical("tank")]))
+        .start(&discord())
+        .unwrap();
+    world.answer(
+        &message,
+        Outcome::Ambiguous {
+            reason: "no answer".to_owned(),
+        },
+    );
     maintain(world.wait(2), "odin", 30);
-    world.wait(MINUTE).receive(hook("a", &[over(&critical("tank"))]));
+    world
+        .wait(MINUTE)
+        .receive(hook("a", &[over(&critical("tank"))]));
     assert_eq!(world.deliver_all(&discord()), []);
-    assert_eq!(world.wait(30 * MINUTE).deliver_all(&discord()), [Kind::ResolvedLate]);
+    assert_eq!(
+        world.wait(30 * MINUTE).deliver_all(&discord()),
+        [Kind::ResolvedLate]
+    );
 }
 
 /// An alert about the cluster that names the voters that are missing.
 fn quorum(name: &str, nodes: &str) -> Alert {
-    let annotations = labels(&[("summary", "microk8s: one more failure stops the cluster"), ("nodes", nodes)]);
-    let labels = labels(&[("alertname", name), ("severity", "critical"), ("cluster", "microk8s")]);
-    Alert { labels, annotations, ..alert(name, "critical", "", 0) }
+    let annotations = labels(&[
+        ("summary", "microk8s: one more failure stops the cluster"),
+        ("nodes", nodes),
+    ]);
+    let labels = labels(&[
+        ("alertname", name),
+        ("severity", "critical"),
+        ("cluster", "microk8s"),
+    ]);
+    Alert {
+        labels,
+        annotations,
+        ..alert(name, "critical", "", 0)
+    }
 }
 
 #[test]
@@ -71,7 +117,11 @@ fn a_quorum_alert_is_held_only_if_all_missing_voters_are_worked_on() {
         begin(&mut house, "pi-2", 120);
         begin(&mut house, "pi-3", 60);
         house.take();
-        assert_eq!(house.send(&quorum(name, nodes)).pass(50 * MINUTE).marks(), marks, "{name} {nodes}");
+        assert_eq!(
+            house.send(&quorum(name, nodes)).pass(50 * MINUTE).marks(),
+            marks,
+            "{name} {nodes}"
+        );
     }
 }
 
@@ -79,19 +129,36 @@ fn a_quorum_alert_is_held_only_if_all_missing_voters_are_worked_on() {
 fn a_held_quorum_alert_rings_when_another_voter_is_missing() {
     let mut house = House::without_watchdog(policy());
     begin(&mut house, "pi-2", 120);
-    house.send(&quorum("QuorumNoTolerance", "pi-2")).pass(600).take();
-    assert_eq!(house.send(&quorum("QuorumNoTolerance", "pi-3")).marks(), "RING🔴");
+    house
+        .send(&quorum("QuorumNoTolerance", "pi-2"))
+        .pass(600)
+        .take();
+    assert_eq!(
+        house.send(&quorum("QuorumNoTolerance", "pi-3")).marks(),
+        "RING🔴"
+    );
 }
 
 #[test]
 fn an_alert_that_is_held_does_not_hide_a_critical_one_that_is_not() {
     let matchers = |text| vec![Matcher::parse(text).unwrap()];
-    let (source_matchers, target_matchers) = (matchers("instance=odin"), matchers("cluster=microk8s"));
-    let inhibit_rules = vec![InhibitRule { source_matchers, target_matchers, equal: vec![] }];
-    let mut house = House::without_watchdog(Policy { inhibit_rules, ..policy() });
+    let (source_matchers, target_matchers) =
+        (matchers("instance=odin"), matchers("cluster=microk8s"));
+    let inhibit_rules = vec![InhibitRule {
+        source_matchers,
+        target_matchers,
+        equal: vec![],
+    }];
+    let mut house = House::without_watchdog(Policy {
+        inhibit_rules,
+        ..policy()
+    });
     begin(&mut house, "odin", 120);
     house.send(&critical("tank")).take();
-    assert_eq!(house.send(&quorum("StoreFrozen", "")).pass(60).marks(), "RING🔴");
+    assert_eq!(
+        house.send(&quorum("StoreFrozen", "")).pass(60).marks(),
+        "RING🔴"
+    );
 }
 
 #[test]
@@ -99,24 +166,42 @@ fn what_is_over_when_the_work_ends_is_never_sent() {
     let mut world = World::new(policy());
     let until = maintain(&mut world, "Odin.home.arpa", 30);
     world.receive(hook("a", &[critical("tank")]));
-    assert_eq!(world.engine.next(&discord(), world.now), Next::WaitUntil(until));
-    world.wait(5 * MINUTE).receive(hook("a", &[over(&critical("tank"))]));
+    assert_eq!(
+        world.engine.next(&discord(), world.now),
+        Next::WaitUntil(until)
+    );
+    world
+        .wait(5 * MINUTE)
+        .receive(hook("a", &[over(&critical("tank"))]));
     assert_eq!(world.engine.next(&discord(), until), Next::Idle);
-    world.wait(60 * MINUTE).receive(hook("a", &[critical("tank")]));
-    assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing, "it fires again after the work");
+    world
+        .wait(60 * MINUTE)
+        .receive(hook("a", &[critical("tank")]));
+    assert_eq!(
+        world.deliver_next(&discord()).kind,
+        Kind::Firing,
+        "it fires again after the work"
+    );
 }
 
 #[test]
 fn what_is_still_wrong_afterwards_is_one_message() {
     let mut world = World::new(policy());
     maintain(&mut world, "odin", 30);
-    world.receive(hook("a", &[critical("tank")])).receive(hook("b", &[warning("usb")]));
+    world
+        .receive(hook("a", &[critical("tank")]))
+        .receive(hook("b", &[warning("usb")]));
     assert_eq!(world.deliver_all(&discord()), []);
     world.wait(30 * MINUTE);
     let message = world.deliver_next(&discord());
-    assert_eq!((message.kind, message.announces()), (Kind::Digest(Digest::Held), true));
+    assert_eq!(
+        (message.kind, message.announces()),
+        (Kind::Digest(Digest::Held), true)
+    );
     assert!(
-        world.line(&message).starts_with("🔴 2 alerts since 02:10. First: odin: pool tank"),
+        world
+            .line(&message)
+            .starts_with("🔴 2 alerts since 02:10. First: odin: pool tank"),
         "{}",
         world.line(&message)
     );
@@ -152,9 +237,18 @@ fn invented_hosts_do_not_end_a_new_maintenance() {
 #[test]
 fn a_critical_that_it_held_goes_before_warnings_if_the_target_is_behind() {
     let mut world = World::new(policy());
-    world.receive(hook("a", &[warning("tank")])).deliver_all(&discord());
+    world
+        .receive(hook("a", &[warning("tank")]))
+        .deliver_all(&discord());
     maintain(&mut world, "odin", 30);
-    world.wait(MINUTE).receive(hook("a", &[warning("tank"), critical("usb")]));
-    world.wait(30 * MINUTE).receive(hook("b", &[warning("backup")]));
-    assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Escalated, Kind::Firing]);
+    world
+        .wait(MINUTE)
+        .receive(hook("a", &[warning("tank"), critical("usb")]));
+    world
+        .wait(30 * MINUTE)
+        .receive(hook("b", &[warning("backup")]));
+    assert_eq!(
+        world.deliver_all(&discord()),
+        [Kind::Edit, Kind::Escalated, Kind::Firing]
+    );
 }

@@ -1,16 +1,20 @@
 //! The model: random webhooks, random peers, crashes at any point; what must hold whatever happens.
 //!
 //! - every firing the engine accepted is told to every target, or is a dead letter with a reason;
-//! - what is told is true when it is told, and at the end no living message still shows what is over;
+//! - what is told is true when it is told, and at the end no living message still shows what is
+//!   over;
 //! - nothing is told twice, except once per attempt whose end was not known, and then it says so;
 //! - a critical that was never tried goes before any warning;
-//! - every critical that fires is in a message about something that fires: its own, or that of the alert that explains it;
+//! - every critical that fires is in a message about something that fires: its own, or that of the
+//!   alert that explains it;
 //! - a message about something that fires lists exactly the alerts that it explains;
-//! - every warning and critical that fires was named by the first line of a message that rang, or was listed in a digest;
+//! - every warning and critical that fires was named by the first line of a message that rang, or
+//!   was listed in a digest;
 //! - the clock, once it was told, has nothing left to do until later;
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
 //!
-//! `faults` judges the messages by what is really wrong, behind a Prometheus and an Alertmanager that fail.
+//! `faults` judges the messages by what is really wrong, behind a Prometheus and an Alertmanager
+//! that fail.
 
 mod chain;
 mod faults;
@@ -22,8 +26,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    AlertKey, Decision, DecisionKind, DeliveryId, Event, GroupId, InhibitRule, Kind, Matcher, Next, Notification,
-    Outcome, Policy, QuietHours, Severity, Suppression, TargetName, Timestamp,
+    AlertKey, Decision, DecisionKind, DeliveryId, Event, GroupId, InhibitRule, Kind, Matcher, Next,
+    Notification, Outcome, Policy, QuietHours, Severity, Suppression, TargetName, Timestamp,
 };
 use proptest::prelude::*;
 
@@ -118,7 +122,8 @@ struct Model {
     accepted: BTreeSet<(GroupId, AlertKey)>,
     settled: BTreeSet<(TargetName, GroupId, AlertKey)>,
     dead: BTreeSet<(TargetName, GroupId)>,
-    /// Groups with a critical that no attempt was made to tell, per target, and from when on it may be told.
+    /// Groups with a critical that no attempt was made to tell, per target, and from when on it may
+    /// be told.
     urgent: BTreeMap<(TargetName, GroupId), Timestamp>,
     /// Alerts that another one explained.
     explained: BTreeSet<(GroupId, AlertKey)>,
@@ -151,7 +156,11 @@ impl Model {
     /// The targets that must be told everything. A fallback is not one of them.
     fn targets(&self) -> Vec<TargetName> {
         let routes = &self.journal.engine.policy().routes;
-        if routes.fallback.is_some() { routes.targets.clone() } else { vec![discord(), mail()] }
+        if routes.fallback.is_some() {
+            routes.targets.clone()
+        } else {
+            vec![discord(), mail()]
+        }
     }
 
     fn apply(&mut self, event: &Event) {
@@ -165,20 +174,31 @@ impl Model {
         let Some(group) = &decision.group else { return };
         for key in &decision.alerts {
             if matches!(decision.what, DecisionKind::Fired | DecisionKind::Refired) {
-                self.named.retain(|(_, thing)| !key.fingerprint.ends_with(thing));
+                self.named
+                    .retain(|(_, thing)| !key.fingerprint.ends_with(thing));
             }
             match (decision.what, &decision.target) {
                 (DecisionKind::Fired | DecisionKind::Refired | DecisionKind::Resolved, _) => {
                     self.accepted.insert((group.clone(), key.clone()));
-                    if decision.what == DecisionKind::Fired && key.fingerprint.contains("critical") {
-                        let may_be_explained = !self.journal.engine.policy().inhibit_rules.is_empty();
-                        let from = self.now.after(Duration::from_secs(if may_be_explained { 3 } else { 0 }));
-                        let targets = self.targets().into_iter().map(|target| ((target, group.clone()), from));
+                    if decision.what == DecisionKind::Fired && key.fingerprint.contains("critical")
+                    {
+                        let may_be_explained =
+                            !self.journal.engine.policy().inhibit_rules.is_empty();
+                        let from = self.now.after(Duration::from_secs(if may_be_explained {
+                            3
+                        } else {
+                            0
+                        }));
+                        let targets = self
+                            .targets()
+                            .into_iter()
+                            .map(|target| ((target, group.clone()), from));
                         self.urgent.extend(targets);
                     }
                 }
                 (DecisionKind::Delivered | DecisionKind::DeadLetter, Some(target)) => {
-                    self.settled.insert((target.clone(), group.clone(), key.clone()));
+                    self.settled
+                        .insert((target.clone(), group.clone(), key.clone()));
                 }
                 (DecisionKind::Inhibited, _) => {
                     self.explained.insert((group.clone(), key.clone()));
@@ -191,17 +211,33 @@ impl Model {
             }
         }
         if decision.what == DecisionKind::DeadLetter {
-            self.dead.extend(decision.target.iter().map(|target| (target.clone(), group.clone())));
+            self.dead.extend(
+                decision
+                    .target
+                    .iter()
+                    .map(|target| (target.clone(), group.clone())),
+            );
         }
-        if matches!(decision.what, DecisionKind::Closed | DecisionKind::Resolved | DecisionKind::Inhibited) {
+        if matches!(
+            decision.what,
+            DecisionKind::Closed | DecisionKind::Resolved | DecisionKind::Inhibited
+        ) {
             self.urgent.retain(|(_, urgent), _| urgent != group);
         }
     }
 
     fn step(&mut self, step: &Step) {
         match *step {
-            Step::Hook { group, flips, left_out, truncated, same_start } => {
-                let webhook = self.sender.flip(group, flips, left_out, truncated, same_start, self.now);
+            Step::Hook {
+                group,
+                flips,
+                left_out,
+                truncated,
+                same_start,
+            } => {
+                let webhook = self
+                    .sender
+                    .flip(group, flips, left_out, truncated, same_start, self.now);
                 self.receive(webhook);
             }
             Step::Again { back } => {
@@ -216,13 +252,23 @@ impl Model {
             Step::Clock => {
                 self.apply(&Event::Clock);
                 let wake = self.journal.engine.wake_at();
-                assert!(wake.is_none_or(|at| at > self.now), "woken again at once: {wake:?} at {:?}", self.now);
+                assert!(
+                    wake.is_none_or(|at| at > self.now),
+                    "woken again at once: {wake:?} at {:?}",
+                    self.now
+                );
             }
-            Step::Resume { target } => self.apply(&Event::Resumed { target: self.peers[target].name.clone() }),
+            Step::Resume { target } => self.apply(&Event::Resumed {
+                target: self.peers[target].name.clone(),
+            }),
             Step::Silence { hours } => {
-                let until = Suppression::Silenced(self.now.after(Duration::from_secs(hours * 3600)));
+                let until =
+                    Suppression::Silenced(self.now.after(Duration::from_secs(hours * 3600)));
                 if let Some(group) = self.journal.engine.reported_groups("am").into_iter().next() {
-                    self.apply(&Event::Suppressed { group: group.id, suppression: (hours > 0).then_some(until) });
+                    self.apply(&Event::Suppressed {
+                        group: group.id,
+                        suppression: (hours > 0).then_some(until),
+                    });
                 }
             }
         }
@@ -235,33 +281,54 @@ impl Model {
         }
         self.deliveries += 1;
         let delivery = DeliveryId(self.deliveries.to_string());
-        self.apply(&Event::Received { source: "am".to_owned(), delivery, webhook: Box::new(webhook) });
+        self.apply(&Event::Received {
+            source: "am".to_owned(),
+            delivery,
+            webhook: Box::new(webhook),
+        });
     }
 
     fn ask(&mut self, target: usize, answer: Answer) {
         let name = self.peers[target].name.clone();
-        let Next::Notification(notification) = self.journal.engine.next(&name, self.now) else { return };
+        let Next::Notification(notification) = self.journal.engine.next(&name, self.now) else {
+            return;
+        };
         self.check_order(&notification);
-        self.apply(&Event::Started { notification: notification.clone() });
-        assert_eq!(self.journal.engine.next(&name, self.now), Next::Idle, "one notification is out at a time");
+        self.apply(&Event::Started {
+            notification: notification.clone(),
+        });
+        assert_eq!(
+            self.journal.engine.next(&name, self.now),
+            Next::Idle,
+            "one notification is out at a time"
+        );
         for about in &notification.groups {
             self.urgent.remove(&(name.clone(), about.group.clone()));
         }
         let draft = self.journal.engine.draft(&notification);
         if matches!(answer, Answer::Takes) && notification.announces() {
             let shown = peer::first_sight(&notification, &draft);
-            let things = (0..GROUPS).flat_map(|group| (0..ALERTS).map(move |number| format!("g{group}a{number}")));
+            let things = (0..GROUPS)
+                .flat_map(|group| (0..ALERTS).map(move |number| format!("g{group}a{number}")));
             let named = things.filter(|thing| shown.iter().all(|text| text.contains(thing)));
             self.named.extend(named.map(|thing| (name.clone(), thing)));
         }
         let reason = "peer said so".to_owned();
         let outcome = match answer {
             Answer::Takes => self.peers[target].take(&notification, &draft),
-            Answer::Later => Outcome::Retry { after: None, reason },
+            Answer::Later => Outcome::Retry {
+                after: None,
+                reason,
+            },
             Answer::Refuses => Outcome::Refused { reason },
             Answer::Gone => Outcome::Gone { reason },
             Answer::MessageGone => {
-                self.peers[target].lose(&notification).unwrap_or(Outcome::Retry { after: None, reason })
+                self.peers[target]
+                    .lose(&notification)
+                    .unwrap_or(Outcome::Retry {
+                        after: None,
+                        reason,
+                    })
             }
             Answer::Unknown { arrived, crash } => {
                 self.peers[target].unknown(&notification, &draft, arrived);
@@ -271,17 +338,22 @@ impl Model {
                 Outcome::Ambiguous { reason }
             }
         };
-        self.apply(&Event::Answered { attempt: notification.attempt, outcome });
+        self.apply(&Event::Answered {
+            attempt: notification.attempt,
+            outcome,
+        });
     }
 
     /// A critical that was never tried goes before any warning.
     fn check_order(&self, notification: &Notification) {
-        let rings = matches!(notification.kind, Kind::Firing | Kind::Escalated | Kind::Joined | Kind::Digest(_));
+        let rings = matches!(
+            notification.kind,
+            Kind::Firing | Kind::Escalated | Kind::Joined | Kind::Digest(_)
+        );
         if rings && notification.severity < Severity::Critical {
-            let waiting = self
-                .urgent
-                .iter()
-                .filter(|((target, _), from)| *target == notification.attempt.target && **from <= self.now);
+            let waiting = self.urgent.iter().filter(|((target, _), from)| {
+                *target == notification.attempt.target && **from <= self.now
+            });
             let waiting: Vec<_> = waiting.collect();
             assert!(waiting.is_empty(), "{notification:?} before {waiting:?}");
         }
@@ -308,7 +380,12 @@ impl Model {
             self.apply(&Event::Resumed { target });
         }
         for _ in 0..2000 {
-            if self.journal.engine.wake_at().is_some_and(|at| at <= self.now) {
+            if self
+                .journal
+                .engine
+                .wake_at()
+                .is_some_and(|at| at <= self.now)
+            {
                 self.apply(&Event::Clock);
             }
             let mut later: Vec<Timestamp> = Vec::new();
@@ -322,7 +399,9 @@ impl Model {
                     Next::Idle => {}
                 }
             }
-            let Some(next) = later.into_iter().min() else { return };
+            let Some(next) = later.into_iter().min() else {
+                return;
+            };
             self.now = self.now.max(next);
         }
         unreachable!("still something to tell");
@@ -332,7 +411,10 @@ impl Model {
     fn check_firing(&self) {
         let shown = self.peers[0].firing_text();
         for words in self.journal.firing_criticals() {
-            assert!(shown.contains(&words) || !self.dead.is_empty(), "{words} fires, but is not in: {shown}");
+            assert!(
+                shown.contains(&words) || !self.dead.is_empty(),
+                "{words} fires, but is not in: {shown}"
+            );
         }
     }
 
@@ -351,11 +433,18 @@ impl Model {
 
     fn check_end(&self) {
         // The router's own notices about a target do not reach that target.
-        for (group, key) in self.accepted.iter().filter(|(_, key)| key.fingerprint.starts_with("Thing")) {
+        for (group, key) in self
+            .accepted
+            .iter()
+            .filter(|(_, key)| key.fingerprint.starts_with("Thing"))
+        {
             for target in self.targets() {
                 let entry = (target, group.clone(), key.clone());
                 let explained = self.explained.contains(&(group.clone(), key.clone()));
-                assert!(explained || self.settled.contains(&entry), "neither told nor a dead letter: {entry:?}");
+                assert!(
+                    explained || self.settled.contains(&entry),
+                    "neither told nor a dead letter: {entry:?}"
+                );
             }
         }
         for peer in &self.peers {
@@ -403,7 +492,8 @@ proptest! {
     }
 }
 
-/// The first three groups explain each other in a circle, and in the last one the first alert explains the others.
+/// The first three groups explain each other in a circle, and in the last one the first alert
+/// explains the others.
 fn in_circles() -> Vec<InhibitRule> {
     let matchers = |pool: &str| vec![Matcher::parse(&format!("pool=~{pool:?}")).unwrap()];
     let rule = |(source, target): (&str, &str)| InhibitRule {
@@ -411,7 +501,14 @@ fn in_circles() -> Vec<InhibitRule> {
         target_matchers: matchers(target),
         equal: vec!["instance".to_owned()],
     };
-    [("g0a.", "g1a."), ("g1a.", "g2a."), ("g2a.", "g0a."), ("g3a0", "g3a.")].map(rule).into()
+    [
+        ("g0a.", "g1a."),
+        ("g1a.", "g2a."),
+        ("g2a.", "g0a."),
+        ("g3a0", "g3a."),
+    ]
+    .map(rule)
+    .into()
 }
 
 /// Fewer places than there are groups and alerts.
@@ -424,30 +521,88 @@ fn small_house() -> Policy {
     small
 }
 
-/// Found after ten thousand cases: the group opened again, and nothing in it could be said to have changed.
+/// Found after ten thousand cases: the group opened again, and nothing in it could be said to have
+/// changed.
 #[test]
 fn a_group_that_an_alert_without_room_opens_again_rings_once() {
-    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
-    let ask = || Step::Ask { target: 0, answer: Answer::Takes };
-    let mut steps = vec![hook(2, 113), hook(2, 143), Step::Again { back: 1 }, hook(2, 197), hook(0, 0), hook(2, 88)];
-    steps.extend([Step::Wait { seconds: 1 }, ask(), hook(2, 149), hook(2, 22), hook(2, 164), ask(), ask()]);
+    let hook = |group, flips| Step::Hook {
+        group,
+        flips,
+        left_out: 0,
+        truncated: 0,
+        same_start: false,
+    };
+    let ask = || Step::Ask {
+        target: 0,
+        answer: Answer::Takes,
+    };
+    let mut steps = vec![
+        hook(2, 113),
+        hook(2, 143),
+        Step::Again { back: 1 },
+        hook(2, 197),
+        hook(0, 0),
+        hook(2, 88),
+    ];
+    steps.extend([
+        Step::Wait { seconds: 1 },
+        ask(),
+        hook(2, 149),
+        hook(2, 22),
+        hook(2, 164),
+        ask(),
+        ask(),
+    ]);
     run(small_house(), &steps);
 }
 
-/// Found after twelve thousand: an end that may have been told, a new beginning, and another end under the same name.
+/// Found after twelve thousand: an end that may have been told, a new beginning, and another end
+/// under the same name.
 #[test]
 fn another_end_is_another_message() {
-    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
+    let hook = |group, flips| Step::Hook {
+        group,
+        flips,
+        left_out: 0,
+        truncated: 0,
+        same_start: false,
+    };
     let ask = |answer| Step::Ask { target: 0, answer };
     let mut steps = vec![hook(1, 1), hook(2, 89)];
-    steps.push(Step::Hook { group: 2, flips: 116, left_out: 64, truncated: 0, same_start: false });
-    steps.extend([Step::Ask { target: 1, answer: Answer::Gone }, ask(Answer::Takes)]);
+    steps.push(Step::Hook {
+        group: 2,
+        flips: 116,
+        left_out: 64,
+        truncated: 0,
+        same_start: false,
+    });
+    steps.extend([
+        Step::Ask {
+            target: 1,
+            answer: Answer::Gone,
+        },
+        ask(Answer::Takes),
+    ]);
     steps.extend(
-        [(2, 233), (3, 27), (2, 218), (0, 0), (2, 8), (3, 5), (1, 64)].map(|(group, flips)| hook(group, flips)),
+        [(2, 233), (3, 27), (2, 218), (0, 0), (2, 8), (3, 5), (1, 64)]
+            .map(|(group, flips)| hook(group, flips)),
     );
-    steps.extend([ask(Answer::Takes), hook(2, 166), hook(0, 16), hook(0, 16), ask(Answer::Takes)]);
-    steps.extend([Step::Resume { target: 1 }, Step::Wait { seconds: 5 }, ask(Answer::Takes)]);
-    steps.push(ask(Answer::Unknown { arrived: false, crash: false }));
+    steps.extend([
+        ask(Answer::Takes),
+        hook(2, 166),
+        hook(0, 16),
+        hook(0, 16),
+        ask(Answer::Takes),
+    ]);
+    steps.extend([
+        Step::Resume { target: 1 },
+        Step::Wait { seconds: 5 },
+        ask(Answer::Takes),
+    ]);
+    steps.push(ask(Answer::Unknown {
+        arrived: false,
+        crash: false,
+    }));
     steps.extend([hook(2, 1), Step::Wait { seconds: 5 }]);
     run(small_house(), &steps);
 }
@@ -455,32 +610,117 @@ fn another_end_is_another_message() {
 /// Found after hundreds of cases: the end of an earlier start was noted as a firing of its own.
 #[test]
 fn an_end_is_noted_of_the_firing_that_it_ends() {
-    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
-    run(small_house(), &[hook(3, 109), Step::Wait { seconds: 1 }, hook(3, 216), hook(3, 40), hook(3, 210)]);
+    let hook = |group, flips| Step::Hook {
+        group,
+        flips,
+        left_out: 0,
+        truncated: 0,
+        same_start: false,
+    };
+    run(
+        small_house(),
+        &[
+            hook(3, 109),
+            Step::Wait { seconds: 1 },
+            hook(3, 216),
+            hook(3, 40),
+            hook(3, 210),
+        ],
+    );
 }
 
-/// Found after hundreds of cases: an alert that gave way to a more severe one kept its group open for ever.
+/// Found after hundreds of cases: an alert that gave way to a more severe one kept its group open
+/// for ever.
 #[test]
 fn an_alert_that_gave_way_keeps_no_group_open() {
-    let hook = |group, flips, left_out| Step::Hook { group, flips, left_out, truncated: 0, same_start: false };
-    run(small_house(), &[hook(3, 185, 16), hook(3, 211, 0), Step::Wait { seconds: 1 }, hook(3, 69, 64)]);
+    let hook = |group, flips, left_out| Step::Hook {
+        group,
+        flips,
+        left_out,
+        truncated: 0,
+        same_start: false,
+    };
+    run(
+        small_house(),
+        &[
+            hook(3, 185, 16),
+            hook(3, 211, 0),
+            Step::Wait { seconds: 1 },
+            hook(3, 69, 64),
+        ],
+    );
 }
 
-/// A group that was only in a digest gets a silent message when an inhibited critical alert joins it.
+/// A group that was only in a digest gets a silent message when an inhibited critical alert joins
+/// it.
 #[test]
 fn a_silent_message_after_a_digest_gets_its_end() {
-    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
-    let digest = Step::Ask { target: 0, answer: Answer::Takes };
-    let steps = [hook(1, 4), Step::Wait { seconds: 4000 }, hook(1, 12), digest, hook(0, 12), hook(1, 1)];
-    run(Policy { inhibit_rules: in_circles(), ..policy() }, &steps);
+    let hook = |group, flips| Step::Hook {
+        group,
+        flips,
+        left_out: 0,
+        truncated: 0,
+        same_start: false,
+    };
+    let digest = Step::Ask {
+        target: 0,
+        answer: Answer::Takes,
+    };
+    let steps = [
+        hook(1, 4),
+        Step::Wait { seconds: 4000 },
+        hook(1, 12),
+        digest,
+        hook(0, 12),
+        hook(1, 1),
+    ];
+    run(
+        Policy {
+            inhibit_rules: in_circles(),
+            ..policy()
+        },
+        &steps,
+    );
 }
 
 /// A critical alert joins a group in which another one has just lost the alert that explained it.
 #[test]
 fn an_edit_before_a_critical_alert_does_not_let_infos_go_first() {
-    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
-    let mut steps = vec![Step::Hook { group: 1, flips: 6, left_out: 0, truncated: 1, same_start: false }, hook(0, 5)];
-    steps.extend([Step::Ask { target: 0, answer: Answer::Takes }, Step::Wait { seconds: 30 }]);
-    steps.extend([hook(0, 5), hook(1, 1), hook(3, 8), Step::Wait { seconds: 20_000 }]);
-    run(Policy { inhibit_rules: in_circles(), ..policy() }, &steps);
+    let hook = |group, flips| Step::Hook {
+        group,
+        flips,
+        left_out: 0,
+        truncated: 0,
+        same_start: false,
+    };
+    let mut steps = vec![
+        Step::Hook {
+            group: 1,
+            flips: 6,
+            left_out: 0,
+            truncated: 1,
+            same_start: false,
+        },
+        hook(0, 5),
+    ];
+    steps.extend([
+        Step::Ask {
+            target: 0,
+            answer: Answer::Takes,
+        },
+        Step::Wait { seconds: 30 },
+    ]);
+    steps.extend([
+        hook(0, 5),
+        hook(1, 1),
+        hook(3, 8),
+        Step::Wait { seconds: 20_000 },
+    ]);
+    run(
+        Policy {
+            inhibit_rules: in_circles(),
+            ..policy()
+        },
+        &steps,
+    );
 }

@@ -1,6 +1,9 @@
-//! What the router finds by asking Alertmanager and Prometheus, together with the webhooks that stay away.
+//! What the router finds by asking Alertmanager and Prometheus, together with the webhooks that
+//! stay away.
 
-use gjallarhorn_engine::ChainBreak::{self, AlertmanagerDown, NoRules, NotForwarded, PrometheusDown};
+use gjallarhorn_engine::ChainBreak::{
+    self, AlertmanagerDown, NoRules, NotForwarded, PrometheusDown,
+};
 use gjallarhorn_engine::{Alert, Policy};
 
 use crate::silence::{after_setup, other_watchdog, our_watchdog, pass, restart};
@@ -17,14 +20,22 @@ impl House {
     fn new(policy: Policy) -> Self {
         let mut world = World::fresh(policy);
         world.configure();
-        Self { world, lines: Vec::new(), has_other_watchdog: false }
+        Self {
+            world,
+            lines: Vec::new(),
+            has_other_watchdog: false,
+        }
     }
 
     /// The router asks twice a minute, and always finds the same.
     fn finds(&mut self, minutes: u64, found: Option<ChainBreak>) -> &mut Self {
         for _ in 0..2 * minutes {
             self.lines.extend(pass(&mut self.world, 30));
-            if let Some(event) = self.world.engine.probed("am", found, self.has_other_watchdog) {
+            if let Some(event) = self
+                .world
+                .engine
+                .probed("am", found, self.has_other_watchdog)
+            {
                 self.world.apply(&event);
             }
             self.lines.extend(pass(&mut self.world, 0));
@@ -70,13 +81,26 @@ const BREAKS: [(ChainBreak, &str); 4] = [
 
 #[test]
 fn each_break_rings_once_within_ten_minutes_with_its_name_and_its_end_too() {
-    let installations = [(after_setup(), 0), (after_setup(), 1), (after_setup(), 9), (policy(), 1), (policy(), 9)];
+    let installations = [
+        (after_setup(), 0),
+        (after_setup(), 1),
+        (after_setup(), 9),
+        (policy(), 1),
+        (policy(), 9),
+    ];
     for (policy, watchdogs) in installations {
-        for ((cause, words), restarts) in BREAKS.into_iter().flat_map(|one| [(one, false), (one, true)]) {
+        for ((cause, words), restarts) in BREAKS
+            .into_iter()
+            .flat_map(|one| [(one, false), (one, true)])
+        {
             let mut house = House::new(policy.clone());
             house.works(watchdogs);
             // Alertmanager keeps the Watchdog alert for four minutes, and goes on sending it.
-            let kept = if cause == AlertmanagerDown || watchdogs == 0 { 0 } else { 4 };
+            let kept = if cause == AlertmanagerDown || watchdogs == 0 {
+                0
+            } else {
+                4
+            };
             house.works(kept / 2);
             for _ in kept..9 {
                 house.finds(1, Some(cause));
@@ -86,9 +110,17 @@ fn each_break_rings_once_within_ten_minutes_with_its_name_and_its_end_too() {
             }
             house.has_rung_once(words);
             house.finds(60, Some(cause)).has_rung_once(words);
-            assert_eq!(house.world.engine.probed("am", Some(cause), false), None, "the journal grows");
+            assert_eq!(
+                house.world.engine.probed("am", Some(cause), false),
+                None,
+                "the journal grows"
+            );
             house.works(2).finds(1, None);
-            assert!(house.lines.len() == 2 && house.lines[1].starts_with("✅ alerts from am"), "{:?}", house.lines);
+            assert!(
+                house.lines.len() == 2 && house.lines[1].starts_with("✅ alerts from am"),
+                "{:?}",
+                house.lines
+            );
         }
     }
 }
@@ -99,10 +131,21 @@ fn a_reboot_and_a_restart_of_prometheus_ring_nobody() {
         for away in [20, 3 * MINUTE, 9 * HOUR] {
             let mut house = House::new(policy.clone());
             // The router stops last, and starts first.
-            house.works(5).finds(1, None).finds(1, Some(AlertmanagerDown)).restarts_after(away);
-            house.finds(1, Some(AlertmanagerDown)).finds(1, Some(PrometheusDown)).finds(1, Some(NoRules));
+            house
+                .works(5)
+                .finds(1, None)
+                .finds(1, Some(AlertmanagerDown))
+                .restarts_after(away);
+            house
+                .finds(1, Some(AlertmanagerDown))
+                .finds(1, Some(PrometheusDown))
+                .finds(1, Some(NoRules));
             let now = house.world.now;
-            house.receives(our_watchdog(now)).works(5).finds(2, Some(PrometheusDown)).works(5);
+            house
+                .receives(our_watchdog(now))
+                .works(5)
+                .finds(2, Some(PrometheusDown))
+                .works(5);
             assert_eq!(house.lines, [""; 0]);
         }
     }
@@ -112,9 +155,15 @@ fn a_reboot_and_a_restart_of_prometheus_ring_nobody() {
 fn without_any_watchdog_only_a_dead_alertmanager_rings() {
     let mut house = House::new(policy());
     assert_eq!(house.finds(60, Some(NoRules)).lines, [""; 0]);
-    house.finds(8, Some(AlertmanagerDown)).has_rung_once("Alertmanager does not answer");
+    house
+        .finds(8, Some(AlertmanagerDown))
+        .has_rung_once("Alertmanager does not answer");
     house.finds(1, Some(NoRules));
-    assert!(house.lines[1].starts_with("✅ monitoring: Alertmanager answers again"), "{:?}", house.lines);
+    assert!(
+        house.lines[1].starts_with("✅ monitoring: Alertmanager answers again"),
+        "{:?}",
+        house.lines
+    );
 }
 
 #[test]
@@ -130,7 +179,10 @@ fn a_wrong_address_of_alertmanager_rings_nobody_while_its_watchdog_arrives() {
 #[test]
 fn the_watchdog_of_another_project_hides_nothing_and_causes_no_second_ring() {
     for (has_worked, every) in [(0, 2), (5, 2), (0, 60), (5, 60)] {
-        let mut house = House { has_other_watchdog: true, ..House::new(after_setup()) };
+        let mut house = House {
+            has_other_watchdog: true,
+            ..House::new(after_setup())
+        };
         house.works(has_worked);
         for minute in 0..180 {
             if minute % every == 0 {

@@ -21,10 +21,18 @@ fn a_silent_sender_is_told_once_and_its_return_too() {
         "🔴 am: silent for 10 min, alerts may be missing. Check that Prometheus and Alertmanager run"
     );
     assert_eq!(world.decided(DecisionKind::SenderSilent), 1);
-    assert!(world.engine.senders().any(|(name, status)| name == "am" && status.silent));
+    assert!(
+        world
+            .engine
+            .senders()
+            .any(|(name, status)| name == "am" && status.silent)
+    );
     world.wait(300).receive(hook("a", &[warning("tank")]));
     let edit = world.deliver_next(&discord());
-    assert_eq!(world.line(&edit), "✅ alerts from am arrive again after 5 min");
+    assert_eq!(
+        world.line(&edit),
+        "✅ alerts from am arrive again after 5 min"
+    );
 }
 
 /// Another alert is no watchdog: while that is missing, alerts may be missing.
@@ -46,7 +54,10 @@ fn a_watchdog_that_falls_silent_is_told_by_the_clock() {
     let mut world = World::new(watching);
     let watchdog = [alert("Watchdog", "none", "x", 0)];
     world.receive(hook("w", &watchdog));
-    assert_eq!(world.engine.wake_at().unwrap().since(world.now).as_secs(), 600);
+    assert_eq!(
+        world.engine.wake_at().unwrap().since(world.now).as_secs(),
+        600
+    );
     world.wait(600).apply(&Event::Clock);
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing);
     world.wait(60).receive(hook("w", &watchdog));
@@ -56,7 +67,9 @@ fn a_watchdog_that_falls_silent_is_told_by_the_clock() {
 /// Receives a Watchdog alert so many times, one every `seconds`.
 fn receive_watchdogs(world: &mut World, count: u32, seconds: u64) {
     for _ in 0..count {
-        world.wait(seconds).receive(hook("w", &[alert("Watchdog", "none", "x", 0)]));
+        world
+            .wait(seconds)
+            .receive(hook("w", &[alert("Watchdog", "none", "x", 0)]));
     }
 }
 
@@ -75,9 +88,17 @@ fn a_watchdog_is_missed_after_three_of_its_usual_intervals_and_never_within_ten_
         let mut world = World::new(policy());
         receive_watchdogs(&mut world, count, interval);
         world.wait(missed_after - 1).apply(&Event::Clock);
-        assert_eq!(world.decided(DecisionKind::SenderSilent), 0, "{count} every {interval} s");
+        assert_eq!(
+            world.decided(DecisionKind::SenderSilent),
+            0,
+            "{count} every {interval} s"
+        );
         world.wait(1).apply(&Event::Clock);
-        assert_eq!(world.decided(DecisionKind::SenderSilent), 1, "{count} every {interval} s");
+        assert_eq!(
+            world.decided(DecisionKind::SenderSilent),
+            1,
+            "{count} every {interval} s"
+        );
     }
 }
 
@@ -96,10 +117,16 @@ fn unreadable_bytes_are_told_until_the_sender_can_be_read_again() {
     let mut world = World::new(policy());
     let delivery = DeliveryId("q1".to_owned());
     let reason = "not JSON, EOF while parsing a value at line 1 column 0: ``".to_owned();
-    world.apply(&Event::Unreadable { source: "am".to_owned(), delivery, reason });
+    world.apply(&Event::Unreadable {
+        source: "am".to_owned(),
+        delivery,
+        reason,
+    });
     let notification = world.deliver_next(&discord());
     assert!(
-        world.line(&notification).starts_with("🟠 am sends alerts that cannot be read. Look at the sender: not JSON")
+        world
+            .line(&notification)
+            .starts_with("🟠 am sends alerts that cannot be read. Look at the sender: not JSON")
     );
     world.wait(60).receive(hook("a", &[warning("tank")]));
     assert!(world.deliver_all(&discord()).contains(&Kind::Edit));
@@ -114,7 +141,13 @@ fn an_edited_route_tree_finds_its_open_group_again() {
     world.deliver_all(&discord());
     first.group_key = "{}/{new=\"route\"}:{x}".to_owned();
     world.wait(60).receive(first.clone());
-    assert_eq!((world.decided(DecisionKind::Adopted), world.deliver_all(&discord())), (1, vec![]));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Adopted),
+            world.deliver_all(&discord())
+        ),
+        (1, vec![])
+    );
     first.alerts = vec![over(&critical("tank"))];
     world.receive(first);
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
@@ -139,15 +172,27 @@ fn nobody_to_tell_is_a_decision() {
     nowhere.routes.targets = vec![gjallarhorn_engine::TargetName("gone".to_owned())];
     let mut world = World::new(nowhere);
     world.receive(hook("a", &[critical("tank")]));
-    assert_eq!((world.decided(DecisionKind::Unrouted), world.deliver_all(&discord())), (1, vec![]));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Unrouted),
+            world.deliver_all(&discord())
+        ),
+        (1, vec![])
+    );
 }
 
 #[test]
 fn bytes_that_are_no_checkpoint_are_refused() {
     let error = |bytes: &[u8]| Engine::restore(policy(), bytes).unwrap_err().to_string();
     assert_eq!(error(b""), "damaged checkpoint");
-    assert_eq!(error(br#"{"version": 99, "state": {}}"#), "checkpoint of version 99, this engine reads 4");
-    assert_eq!(error(br#"{"version": 4, "state": {}}"#), "damaged checkpoint");
+    assert_eq!(
+        error(br#"{"version": 99, "state": {}}"#),
+        "checkpoint of version 99, this engine reads 4"
+    );
+    assert_eq!(
+        error(br#"{"version": 4, "state": {}}"#),
+        "damaged checkpoint"
+    );
 }
 
 #[test]
@@ -158,16 +203,24 @@ fn an_answer_to_nothing_changes_nothing() {
     world.deliver(&notification);
     let before = world.engine.checkpoint();
     world.deliver(&notification);
-    world.apply(&Event::Started { notification: Box::new(notification.clone()) });
-    world.apply(&Event::Interrupted { attempt: notification.attempt });
+    world.apply(&Event::Started {
+        notification: Box::new(notification.clone()),
+    });
+    world.apply(&Event::Interrupted {
+        attempt: notification.attempt,
+    });
     assert!(world.engine.checkpoint() == before && world.decided(DecisionKind::Ignored) == 3);
 }
 
-/// Minutes pass, each with the Watchdog alert of kube-prometheus-stack, and perhaps with that of this project.
+/// Minutes pass, each with the Watchdog alert of kube-prometheus-stack, and perhaps with that of
+/// this project.
 fn run_stack(world: &mut World, minutes: u32, has_rules: bool) {
     for _ in 0..minutes {
         let mut own = alert("Watchdog", "info", "own", 0);
-        own.annotations = labels(&[("evidence", &format!("running {} 100 Watchdog", world.wait(60).now.secs()))]);
+        own.annotations = labels(&[(
+            "evidence",
+            &format!("running {} 100 Watchdog", world.wait(60).now.secs()),
+        )]);
         let watchdogs = [alert("Watchdog", "none", "x", 0), own];
         world.receive(hook("w", &watchdogs[..if has_rules { 2 } else { 1 }]));
     }
@@ -175,7 +228,10 @@ fn run_stack(world: &mut World, minutes: u32, has_rules: bool) {
 
 #[test]
 fn a_heartbeat_without_our_rules_is_told_once_and_their_return_too() {
-    let mut world = World::new(gjallarhorn_engine::Policy { expect_rules: vec!["am".to_owned()], ..policy() });
+    let mut world = World::new(gjallarhorn_engine::Policy {
+        expect_rules: vec!["am".to_owned()],
+        ..policy()
+    });
     // The rules are installed a little later than the router, and then deleted.
     for (minutes, has_rules) in [(7, false), (60, true), (12, false)] {
         run_stack(&mut world, minutes, has_rules);
@@ -183,12 +239,21 @@ fn a_heartbeat_without_our_rules_is_told_once_and_their_return_too() {
     }
     run_stack(&mut world, 1, false);
     let told = world.deliver_next(&discord());
-    assert_eq!(world.line(&told), "🔴 am: Gjallarhorn's alert rules are not loaded or cannot fire, nothing is watched");
+    assert_eq!(
+        world.line(&told),
+        "🔴 am: Gjallarhorn's alert rules are not loaded or cannot fire, nothing is watched"
+    );
     run_stack(&mut world, 60, false);
     assert_eq!(world.deliver_all(&discord()), []);
     run_stack(&mut world, 2, true);
     let edit = world.deliver_next(&discord());
-    assert!(world.line(&edit).starts_with("✅ am: Gjallarhorn's alert rules are loaded"), "{}", world.line(&edit));
+    assert!(
+        world
+            .line(&edit)
+            .starts_with("✅ am: Gjallarhorn's alert rules are loaded"),
+        "{}",
+        world.line(&edit)
+    );
 }
 
 #[test]
@@ -200,7 +265,10 @@ fn our_rules_are_not_expected_of_every_sender() {
 
 #[test]
 fn the_rules_of_an_earlier_release_count_as_ours() {
-    let mut world = World::new(gjallarhorn_engine::Policy { expect_rules: vec!["am".to_owned()], ..policy() });
+    let mut world = World::new(gjallarhorn_engine::Policy {
+        expect_rules: vec!["am".to_owned()],
+        ..policy()
+    });
     let mut old = alert("Watchdog", "info", "own", 0);
     old.annotations = labels(&[("runbook_url", "/runbooks/Watchdog")]);
     for _ in 0..30 {

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, Reaction, TargetName,
-    Timestamp,
+    Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, Reaction,
+    TargetName, Timestamp,
 };
 use proptest::prelude::*;
 
@@ -51,8 +51,15 @@ struct Pair {
 }
 
 fn paired(role: PartnerRole, name: &str) -> Policy {
-    let partner = Partner { name: name.to_owned(), role };
-    Policy { inhibit_rules: vec![partner.inhibit_rule()], partner: Some(partner), ..policy() }
+    let partner = Partner {
+        name: name.to_owned(),
+        role,
+    };
+    Policy {
+        inhibit_rules: vec![partner.inhibit_rule()],
+        partner: Some(partner),
+        ..policy()
+    }
 }
 
 impl Pair {
@@ -60,10 +67,26 @@ impl Pair {
         let router = |role, name| {
             let (world, view) = (World::new(paired(role, name)), PartnerView::default());
             let (late, backlog) = (BTreeSet::new(), Vec::new());
-            Router { world, view, runs: true, failure: None, missed: 0, has_failed: false, late, backlog }
+            Router {
+                world,
+                view,
+                runs: true,
+                failure: None,
+                missed: 0,
+                has_failed: false,
+                late,
+                backlog,
+            }
         };
-        let routers = [router(PartnerRole::Primary, "pi-2"), router(PartnerRole::Standby, "pi-1")];
-        Pair { routers, is_split: false, sent: Vec::new() }
+        let routers = [
+            router(PartnerRole::Primary, "pi-2"),
+            router(PartnerRole::Standby, "pi-1"),
+        ];
+        Pair {
+            routers,
+            is_split: false,
+            sent: Vec::new(),
+        }
     }
 
     fn now(&self) -> Timestamp {
@@ -71,7 +94,9 @@ impl Pair {
     }
 
     fn receive(&mut self, key: &str, alerts: &[Alert]) -> &mut Pair {
-        self.routers.iter_mut().for_each(|router| router.backlog.push((key.to_owned(), alerts.to_vec())));
+        self.routers
+            .iter_mut()
+            .for_each(|router| router.backlog.push((key.to_owned(), alerts.to_vec())));
         self
     }
 
@@ -83,7 +108,9 @@ impl Pair {
             for index in [PRIMARY, STANDBY] {
                 if self.routers[index].runs {
                     self.ask(index);
-                    [discord(), mail()].iter().for_each(|target| self.send(index, target));
+                    [discord(), mail()]
+                        .iter()
+                        .for_each(|target| self.send(index, target));
                 }
             }
         }
@@ -100,16 +127,24 @@ impl Pair {
 
     fn ask(&mut self, index: usize) {
         let other = &self.routers[1 - index];
-        let report = (other.runs && !self.is_split).then(|| other.world.engine.report(other.world.now, true));
-        let Router { world, view, missed, backlog, .. } = &mut self.routers[index];
+        let report = (other.runs && !self.is_split)
+            .then(|| other.world.engine.report(other.world.now, true));
+        let Router {
+            world,
+            view,
+            missed,
+            backlog,
+            ..
+        } = &mut self.routers[index];
         for (key, alerts) in backlog.drain(..) {
             world.receive(hook(&key, &alerts));
         }
         *missed = if report.is_some() { 0 } else { *missed + 2 };
         match report {
-            Some(report) => {
-                view.answered(serde_json::from_str(&serde_json::to_string(&report).unwrap()).unwrap(), world.now)
-            }
+            Some(report) => view.answered(
+                serde_json::from_str(&serde_json::to_string(&report).unwrap()).unwrap(),
+                world.now,
+            ),
             None => view.missed(),
         }
         if *missed >= 30 {
@@ -118,29 +153,73 @@ impl Pair {
         let name = ["pi-2", "pi-1"][index].to_owned();
         let verdict = match (*missed, world.engine.is_partner_down()) {
             (0, true) => Some(Event::PartnerSeen { name }),
-            (240.., false) => Some(Event::PartnerDown { name, reason: "no answer".to_owned() }),
+            (240.., false) => Some(Event::PartnerDown {
+                name,
+                reason: "no answer".to_owned(),
+            }),
             _ => None,
         };
-        let clock = world.engine.wake_at().filter(|at| *at <= world.now).map(|_| Event::Clock);
-        for event in world.engine.learn(view).into_iter().chain(verdict).chain(clock) {
+        let clock = world
+            .engine
+            .wake_at()
+            .filter(|at| *at <= world.now)
+            .map(|_| Event::Clock);
+        for event in world
+            .engine
+            .learn(view)
+            .into_iter()
+            .chain(verdict)
+            .chain(clock)
+        {
             world.apply(&serde_json::from_str(&serde_json::to_string(&event).unwrap()).unwrap());
         }
     }
 
     fn send(&mut self, by: usize, target: &TargetName) {
-        let Router { world, view, failure, has_failed, .. } = &mut self.routers[by];
-        while let Next::Notification(notification) = world.engine.next_beside(target, world.now, false, Some(view)) {
-            world.apply(&Event::Started { notification: notification.clone() });
-            let id = notification.edits.clone().unwrap_or_else(|| format!("m{}", self.sent.len()));
-            let (line, rings, is_marked) =
-                (world.line(&notification), notification.announces(), notification.possibly_repeated);
+        let Router {
+            world,
+            view,
+            failure,
+            has_failed,
+            ..
+        } = &mut self.routers[by];
+        while let Next::Notification(notification) =
+            world
+                .engine
+                .next_beside(target, world.now, false, Some(view))
+        {
+            world.apply(&Event::Started {
+                notification: notification.clone(),
+            });
+            let id = notification
+                .edits
+                .clone()
+                .unwrap_or_else(|| format!("m{}", self.sent.len()));
+            let (line, rings, is_marked) = (
+                world.line(&notification),
+                notification.announces(),
+                notification.possibly_repeated,
+            );
             let is_silent = world.discord(&notification).silent;
-            let delivered = Outcome::Delivered { remote_id: notification.can.edit.then(|| id.clone()), link: None };
+            let delivered = Outcome::Delivered {
+                remote_id: notification.can.edit.then(|| id.clone()),
+                link: None,
+            };
             world.answer(&notification, failure.clone().unwrap_or(delivered));
             *has_failed |= failure.is_some();
             if failure.is_none() {
                 let (target, kind, at) = (target.clone(), notification.kind, world.now);
-                self.sent.push(Sent { by, target, kind, line, rings, is_marked, is_silent, id, at });
+                self.sent.push(Sent {
+                    by,
+                    target,
+                    kind,
+                    line,
+                    rings,
+                    is_marked,
+                    is_silent,
+                    id,
+                    at,
+                });
             }
         }
         if !*has_failed {
@@ -148,13 +227,17 @@ impl Pair {
         }
     }
 
-    /// The age of the oldest notification fires `RouterOldestUndelivered` and stops the heartbeat. What the partner has sent may
-    /// count until the next question. Its age then includes the time in which this router did not run.
+    /// The age of the oldest notification fires `RouterOldestUndelivered` and stops the heartbeat.
+    /// What the partner has sent may count until the next question. Its age then includes the time
+    /// in which this router did not run.
     fn check_lateness(&mut self, index: usize, target: &TargetName) {
         let seconds = self.late_seconds(index, target);
         let late = &mut self.routers[index].late;
         if seconds > Some(2) {
-            assert!(late.insert(target.clone()), "router {index} still calls a working {target} late by {seconds:?} s");
+            assert!(
+                late.insert(target.clone()),
+                "router {index} still calls a working {target} late by {seconds:?} s"
+            );
         } else {
             late.remove(target);
         }
@@ -162,13 +245,20 @@ impl Pair {
 
     fn late_seconds(&self, index: usize, target: &TargetName) -> Option<u64> {
         let Router { world, view, .. } = &self.routers[index];
-        let oldest = world.engine.status_beside(target, world.now, view).unwrap().oldest;
+        let oldest = world
+            .engine
+            .status_beside(target, world.now, view)
+            .unwrap()
+            .oldest;
         oldest.map(|oldest| world.now.since(oldest).as_secs())
     }
 
     /// Who has sent what about a pool or host.
     fn told(&self, target: &TargetName, part: &str) -> Vec<(usize, Kind)> {
-        let about = self.sent.iter().filter(|sent| sent.target == *target && sent.line.contains(part));
+        let about = self
+            .sent
+            .iter()
+            .filter(|sent| sent.target == *target && sent.line.contains(part));
         about.map(|sent| (sent.by, sent.kind)).collect()
     }
 }
@@ -176,10 +266,18 @@ impl Pair {
 #[test]
 fn a_warning_that_joins_is_named_once_by_whichever_router_can() {
     let apps = ["wiki", "assistant"].map(crate::named::app);
-    // It waits if it follows the first message within seconds, and the primary's edit is no announcement.
-    for (after, primary_stops, by) in [(600, false, PRIMARY), (20, false, PRIMARY), (20, true, STANDBY)] {
+    // It waits if it follows the first message within seconds, and the primary's edit is no
+    // announcement.
+    for (after, primary_stops, by) in [
+        (600, false, PRIMARY),
+        (20, false, PRIMARY),
+        (20, true, STANDBY),
+    ] {
         let mut pair = Pair::new();
-        pair.receive("g", &apps[..1]).run(after).receive("g", &apps).run(20);
+        pair.receive("g", &apps[..1])
+            .run(after)
+            .receive("g", &apps)
+            .run(20);
         pair.routers[PRIMARY].runs = !primary_stops;
         pair.run(600);
         for target in [discord(), mail()] {
@@ -198,18 +296,33 @@ fn a_healthy_pair_sends_what_one_router_would() {
         .receive("g", &[tank.clone(), usb.clone()])
         .run(60)
         .skip(4 * HOUR);
-    pair.receive("g", &[tank.clone(), usb.clone()]).run(120).receive("g", &[over(&tank), over(&usb)]);
+    pair.receive("g", &[tank.clone(), usb.clone()])
+        .run(120)
+        .receive("g", &[over(&tank), over(&usb)]);
     pair.receive("i", &[info("old")])
         .receive("late", &[over(&alert("Brief", "warning", "brief", 60))])
         .run(120)
         .skip(HOUR)
         .run(120);
-    assert!(pair.sent.iter().all(|sent| sent.by == PRIMARY && !sent.is_marked), "{:#?}", pair.sent);
-    let rings: Vec<Kind> =
-        pair.sent.iter().filter(|sent| sent.rings && sent.target == mail()).map(|sent| sent.kind).collect();
+    assert!(
+        pair.sent
+            .iter()
+            .all(|sent| sent.by == PRIMARY && !sent.is_marked),
+        "{:#?}",
+        pair.sent
+    );
+    let rings: Vec<Kind> = pair
+        .sent
+        .iter()
+        .filter(|sent| sent.rings && sent.target == mail())
+        .map(|sent| sent.kind)
+        .collect();
     assert_eq!(rings, [Kind::Firing, Kind::Joined, Kind::Reminder]);
     let standby = &pair.routers[STANDBY];
-    assert_eq!(standby.world.engine.next(&discord(), standby.world.now), Next::Idle);
+    assert_eq!(
+        standby.world.engine.next(&discord(), standby.world.now),
+        Next::Idle
+    );
     assert_eq!(standby.world.engine.learn(&standby.view), None);
 }
 
@@ -217,13 +330,23 @@ fn a_healthy_pair_sends_what_one_router_would() {
 fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
     let reason = "Discord".to_owned();
     for failure in [
-        Outcome::Retry { after: None, reason: reason.clone() },
-        Outcome::Refused { reason: reason.clone() },
+        Outcome::Retry {
+            after: None,
+            reason: reason.clone(),
+        },
+        Outcome::Refused {
+            reason: reason.clone(),
+        },
         Outcome::Gone { reason },
     ] {
         let mut pair = Pair::new();
         pair.routers[PRIMARY].failure = Some(failure.clone());
-        assert_eq!(pair.receive("g", &[critical("tank")]).run(18).told(&discord(), "tank"), []);
+        assert_eq!(
+            pair.receive("g", &[critical("tank")])
+                .run(18)
+                .told(&discord(), "tank"),
+            []
+        );
         pair.run(6).routers[PRIMARY].failure = None;
         let rings: Vec<_> = pair
             .run(120)
@@ -234,7 +357,10 @@ fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
             .filter(|sent| sent.rings && sent.line.contains("tank"))
             .collect();
         assert!(
-            rings.len() == 2 && rings.iter().all(|sent| sent.by == STANDBY && sent.is_marked),
+            rings.len() == 2
+                && rings
+                    .iter()
+                    .all(|sent| sent.by == STANDBY && sent.is_marked),
             "{failure:?}: {rings:#?}"
         );
     }
@@ -242,15 +368,22 @@ fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
 
 #[test]
 fn a_target_that_fails_is_late_from_the_end_of_each_routers_wait() {
-    // This alert waits three seconds for an alert that explains it, and five minutes because both routers answer.
+    // This alert waits three seconds for an alert that explains it, and five minutes because both
+    // routers answer.
     let router_down = alert("RouterDown", "critical", "router", 0);
     for (alert, late) in [(critical("tank"), [400, 380]), (router_down, [97, 77])] {
         let mut pair = Pair::new();
         for router in &mut pair.routers {
-            router.failure = Some(Outcome::Retry { after: None, reason: "503".into() });
+            router.failure = Some(Outcome::Retry {
+                after: None,
+                reason: "503".into(),
+            });
         }
         pair.receive("g", &[alert]).run(402);
-        assert_eq!([PRIMARY, STANDBY].map(|index| pair.late_seconds(index, &discord())), late.map(Some));
+        assert_eq!(
+            [PRIMARY, STANDBY].map(|index| pair.late_seconds(index, &discord())),
+            late.map(Some)
+        );
     }
 }
 
@@ -259,7 +392,10 @@ fn a_new_firing_rings_although_the_partner_still_has_the_old_one() {
     for start in [-60, 3000] {
         let (mut pair, tank) = (Pair::new(), critical("tank"));
         pair.receive("g", std::slice::from_ref(&tank)).run(60);
-        for alerts in [[over(&tank)], [alert("ZfsPoolDegraded", "critical", "tank", start)]] {
+        for alerts in [
+            [over(&tank)],
+            [alert("ZfsPoolDegraded", "critical", "tank", start)],
+        ] {
             pair.routers[PRIMARY].world.receive(hook("g", &alerts));
             pair.run(120).skip(HOUR).run(10);
         }
@@ -275,7 +411,10 @@ fn the_end_of_one_group_does_not_hide_another_with_the_same_labels() {
     other_route.group_key = "other".to_owned();
     pair.routers[PRIMARY].runs = false;
     pair.routers[PRIMARY].world.receive(other_route);
-    pair.receive("g", &[warning("tank")]).run(120).receive("g", &[over(&warning("tank"))]).run(60);
+    pair.receive("g", &[warning("tank")])
+        .run(120)
+        .receive("g", &[over(&warning("tank"))])
+        .run(60);
     pair.routers[PRIMARY].runs = true;
     assert_eq!(pair.run(60).told(&mail(), "usb"), [(PRIMARY, Kind::Firing)]);
 }
@@ -284,12 +423,20 @@ fn the_end_of_one_group_does_not_hide_another_with_the_same_labels() {
 fn a_router_that_was_away_learns_how_an_episode_has_ended() {
     let mut pair = Pair::new();
     pair.routers[PRIMARY].runs = false;
-    pair.routers[PRIMARY].world.receive(hook("g", &[critical("tank")]));
-    pair.receive("g", &[critical("tank")]).run(120).receive("g", &[over(&critical("tank"))]).run(60);
+    pair.routers[PRIMARY]
+        .world
+        .receive(hook("g", &[critical("tank")]));
+    pair.receive("g", &[critical("tank")])
+        .run(120)
+        .receive("g", &[over(&critical("tank"))])
+        .run(60);
     pair.routers[PRIMARY].backlog.clear();
     pair.routers[PRIMARY].world.configure();
     pair.routers[PRIMARY].runs = true;
-    assert_eq!(pair.run(120).told(&mail(), "tank"), [(STANDBY, Kind::Firing), (STANDBY, Kind::Resolved)]);
+    assert_eq!(
+        pair.run(120).told(&mail(), "tank"),
+        [(STANDBY, Kind::Firing), (STANDBY, Kind::Resolved)]
+    );
     assert_eq!(pair.routers[PRIMARY].world.engine.firing_groups(), []);
 }
 
@@ -298,10 +445,21 @@ fn both_messages_of_a_partition_are_marked_and_end() {
     let mut pair = Pair::new();
     pair.is_split = true;
     pair.receive("g", &[critical("tank")]).run(120).is_split = false;
-    pair.run(60).receive("g", &[over(&critical("tank"))]).run(120);
-    let about: Vec<&Sent> =
-        pair.sent.iter().filter(|sent| sent.target == discord() && sent.line.contains("tank")).collect();
-    let ids = |kind| about.iter().filter(|sent| sent.kind == kind).map(|sent| &sent.id).collect::<BTreeSet<_>>();
+    pair.run(60)
+        .receive("g", &[over(&critical("tank"))])
+        .run(120);
+    let about: Vec<&Sent> = pair
+        .sent
+        .iter()
+        .filter(|sent| sent.target == discord() && sent.line.contains("tank"))
+        .collect();
+    let ids = |kind| {
+        about
+            .iter()
+            .filter(|sent| sent.kind == kind)
+            .map(|sent| &sent.id)
+            .collect::<BTreeSet<_>>()
+    };
     assert_eq!((ids(Kind::Firing).len(), ids(Kind::Resolved).len()), (2, 1));
     assert_eq!(ids(Kind::Edit), ids(Kind::Firing));
     assert!(about.iter().all(|sent| sent.is_marked || !sent.rings));
@@ -317,11 +475,20 @@ fn what_a_person_says_to_one_router_holds_for_the_other_whatever_its_clock() {
         until: Timestamp(now.0 + seconds * 1000),
     };
     pair.routers[PRIMARY].world.apply(&maintenance(600, START));
-    let group =
-        pair.receive("g", &[critical("tank")]).run(10).routers[PRIMARY].world.engine.firing_groups()[0].id.clone();
-    pair.routers[PRIMARY].world.apply(&Event::Acknowledged { group });
+    let group = pair.receive("g", &[critical("tank")]).run(10).routers[PRIMARY]
+        .world
+        .engine
+        .firing_groups()[0]
+        .id
+        .clone();
+    pair.routers[PRIMARY]
+        .world
+        .apply(&Event::Acknowledged { group });
     let standby = &mut pair.run(10).routers[STANDBY].world;
-    assert_eq!(standby.engine.maintenance(standby.now).collect::<Vec<_>>(), [("loki", Timestamp(ahead.0 + 600_000))]);
+    assert_eq!(
+        standby.engine.maintenance(standby.now).collect::<Vec<_>>(),
+        [("loki", Timestamp(ahead.0 + 600_000))]
+    );
     assert!(standby.engine.firing_groups()[0].acknowledged);
     standby.apply(&maintenance(0, standby.now));
     for router in &pair.run(120).routers {
@@ -335,19 +502,32 @@ fn the_death_of_the_partner_is_one_message_and_its_removal_no_recovery() {
     let (mut pair, down) = (Pair::new(), alert("RouterDown", "critical", "router", 300));
     pair.routers[PRIMARY].runs = false;
     for _ in 0..3 {
-        pair.run(300).receive("r", std::slice::from_ref(&down)).run(60).skip(4 * HOUR);
+        pair.run(300)
+            .receive("r", std::slice::from_ref(&down))
+            .run(60)
+            .skip(4 * HOUR);
     }
-    assert_eq!(pair.told(&mail(), ""), [Kind::Firing, Kind::Reminder, Kind::Reminder].map(|kind| (STANDBY, kind)));
+    assert_eq!(
+        pair.told(&mail(), ""),
+        [Kind::Firing, Kind::Reminder, Kind::Reminder].map(|kind| (STANDBY, kind))
+    );
     let world = &mut pair.routers[STANDBY].world;
     world.engine = Engine::restore(policy(), &world.engine.checkpoint()).unwrap();
     let end = world.configure().deliver_next(&mail());
-    assert!(end.kind == Kind::Resolved && !world.line(&end).starts_with('✅'), "{}", world.line(&end));
+    assert!(
+        end.kind == Kind::Resolved && !world.line(&end).starts_with('✅'),
+        "{}",
+        world.line(&end)
+    );
 }
 
 #[test]
 fn an_end_without_evidence_waits_for_the_other_prometheus() {
     let (mut pair, tank) = (Pair::new(), critical("tank"));
-    let expired = Alert { ends_at: Some(START), ..over(&tank) };
+    let expired = Alert {
+        ends_at: Some(START),
+        ..over(&tank)
+    };
     for (alert, minutes) in [(&tank, 2), (&expired, 2), (&tank, 2), (&expired, 4)] {
         assert_eq!(pair.told(&mail(), "✅"), []);
         pair.receive("g", std::slice::from_ref(alert));
@@ -355,16 +535,25 @@ fn an_end_without_evidence_waits_for_the_other_prometheus() {
             pair.receive("w", &watchdog(pair.now())).run(60);
         }
     }
-    assert_eq!(pair.told(&mail(), "tank"), [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]);
+    assert_eq!(
+        pair.told(&mail(), "tank"),
+        [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]
+    );
 }
 
 #[test]
 fn the_other_prometheus_is_no_restart_and_no_new_firing() {
     let (mut pair, tank) = (Pair::new(), critical("tank"));
     let watchdog = |now: Timestamp, started: i64| {
-        let annotations =
-            labels(&[("evidence", &format!("running {} {} Watchdog", now.secs(), START.secs() - started))]);
-        [Alert { labels: labels(&[("alertname", "Watchdog")]), annotations, ..Alert::default() }]
+        let annotations = labels(&[(
+            "evidence",
+            &format!("running {} {} Watchdog", now.secs(), START.secs() - started),
+        )]);
+        [Alert {
+            labels: labels(&[("alertname", "Watchdog")]),
+            annotations,
+            ..Alert::default()
+        }]
     };
     let later = alert("ZfsPoolDegraded", "critical", "tank", -50);
     for (alert, started, minutes) in [(&tank, 600, 2), (&later, 600, 1), (&over(&later), 590, 4)] {
@@ -373,12 +562,19 @@ fn the_other_prometheus_is_no_restart_and_no_new_firing() {
             pair.receive("w", &watchdog(pair.now(), started)).run(60);
         }
     }
-    assert_eq!(pair.told(&mail(), "tank"), [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]);
+    assert_eq!(
+        pair.told(&mail(), "tank"),
+        [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]
+    );
 }
 
 fn watchdog(now: Timestamp) -> [Alert; 1] {
     let annotations = labels(&[("evidence", &format!("running {} 1 Watchdog", now.secs()))]);
-    [Alert { labels: labels(&[("alertname", "Watchdog")]), annotations, ..Alert::default() }]
+    [Alert {
+        labels: labels(&[("alertname", "Watchdog")]),
+        annotations,
+        ..Alert::default()
+    }]
 }
 
 /// Only the standby is told of the end, and hears that it was none when it is back.
@@ -386,30 +582,61 @@ fn watchdog(now: Timestamp) -> [Alert; 1] {
 fn a_router_that_was_frozen_or_cut_off_tells_no_end_that_is_none() {
     for is_frozen in [true, false] {
         let (mut pair, tank) = (Pair::new(), critical("tank"));
-        pair.receive("w", &watchdog(START)).receive("g", std::slice::from_ref(&tank)).run(60);
-        pair.routers[STANDBY].world.receive(hook("g", &[over(&tank)]));
+        pair.receive("w", &watchdog(START))
+            .receive("g", std::slice::from_ref(&tank))
+            .run(60);
+        pair.routers[STANDBY]
+            .world
+            .receive(hook("g", &[over(&tank)]));
         (pair.is_split, pair.routers[STANDBY].runs) = (true, !is_frozen);
-        pair.routers[STANDBY].failure = Some(Outcome::Retry { after: None, reason: "no route".to_owned() });
+        pair.routers[STANDBY].failure = Some(Outcome::Retry {
+            after: None,
+            reason: "no route".to_owned(),
+        });
         for _ in 0..4 {
             pair.receive("w", &watchdog(pair.now())).run(60);
         }
-        (pair.is_split, pair.routers[STANDBY].runs, pair.routers[STANDBY].failure) = (false, true, None);
-        assert_eq!(pair.run(2).routers[STANDBY].world.engine.reported_alerts("am").len(), usize::from(is_frozen));
-        assert_eq!(pair.run(90).routers[PRIMARY].world.engine.reported_alerts("am").len(), 1);
+        (
+            pair.is_split,
+            pair.routers[STANDBY].runs,
+            pair.routers[STANDBY].failure,
+        ) = (false, true, None);
+        assert_eq!(
+            pair.run(2).routers[STANDBY]
+                .world
+                .engine
+                .reported_alerts("am")
+                .len(),
+            usize::from(is_frozen)
+        );
+        assert_eq!(
+            pair.run(90).routers[PRIMARY]
+                .world
+                .engine
+                .reported_alerts("am")
+                .len(),
+            1
+        );
         pair.routers[STANDBY].world.receive(hook("g", &[tank]));
         assert!(
-            !pair.run(600).sent.iter().any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank")),
+            !pair
+                .run(600)
+                .sent
+                .iter()
+                .any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank")),
             "{:#?}",
             pair.sent
         );
     }
 }
 
-/// The Prometheus of a machine that is cut off ends the alert. At its return it sends that end to the other machine too, and only then
-/// finds the fault again.
+/// The Prometheus of a machine that is cut off ends the alert. At its return it sends that end to
+/// the other machine too, and only then finds the fault again.
 #[test]
 fn the_return_of_a_machine_that_was_cut_off_tells_only_a_true_end() {
-    let cases = [PRIMARY, STANDBY].into_iter().flat_map(|away| [(away, 2, true), (away, 5, true), (away, 2, false)]);
+    let cases = [PRIMARY, STANDBY]
+        .into_iter()
+        .flat_map(|away| [(away, 2, true), (away, 5, true), (away, 2, false)]);
     for (away, minutes, lasts) in cases {
         let (mut pair, tank) = (Pair::new(), critical("tank"));
         let pass = |pair: &mut Pair, minutes: u64| {
@@ -418,68 +645,153 @@ fn the_return_of_a_machine_that_was_cut_off_tells_only_a_true_end() {
             }
         };
         pass(pair.receive("g", std::slice::from_ref(&tank)), 10);
-        let ended = [Alert { ends_at: Some(pair.now()), ..over(&tank) }];
+        let ended = [Alert {
+            ends_at: Some(pair.now()),
+            ..over(&tank)
+        }];
         pair.routers[away].world.receive(hook("g", &ended));
         pair.is_split = true;
-        pair.routers[away].failure = Some(Outcome::Retry { after: None, reason: "no route".to_owned() });
+        pair.routers[away].failure = Some(Outcome::Retry {
+            after: None,
+            reason: "no route".to_owned(),
+        });
         pass(&mut pair, minutes);
         (pair.is_split, pair.routers[away].failure) = (false, None);
         pass(pair.receive("g", &ended), 2);
         if lasts {
-            pair.receive("g", &[alert("ZfsPoolDegraded", "critical", "tank", pair.now().secs() - START.secs() - 90)]);
+            pair.receive(
+                "g",
+                &[alert(
+                    "ZfsPoolDegraded",
+                    "critical",
+                    "tank",
+                    pair.now().secs() - START.secs() - 90,
+                )],
+            );
         }
         pass(&mut pair, 2);
-        let shows_end = pair.sent.iter().any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank"));
-        assert_eq!(shows_end, !lasts, "{away} away for {minutes} min: {:#?}", pair.sent);
+        let shows_end = pair
+            .sent
+            .iter()
+            .any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank"));
+        assert_eq!(
+            shows_end, !lasts,
+            "{away} away for {minutes} min: {:#?}",
+            pair.sent
+        );
     }
 }
 
 #[test]
 fn the_standby_knows_the_messages_of_the_primary_and_their_reactions() {
     let mut pair = Pair::new();
-    pair.routers.iter_mut().for_each(|router| reactions::turn_on(&mut router.world));
-    pair.routers[PRIMARY].world.receive(hook("g", &[alert("ZfsPoolDegraded", "critical", "tank", -50)]));
-    pair.routers[STANDBY].world.receive(hook("g", &[critical("tank")]));
-    reactions::react(&mut pair.run(60).routers[PRIMARY].world, "m0", Reaction::Silence, None);
+    pair.routers
+        .iter_mut()
+        .for_each(|router| reactions::turn_on(&mut router.world));
+    pair.routers[PRIMARY].world.receive(hook(
+        "g",
+        &[alert("ZfsPoolDegraded", "critical", "tank", -50)],
+    ));
+    pair.routers[STANDBY]
+        .world
+        .receive(hook("g", &[critical("tank")]));
+    reactions::react(
+        &mut pair.run(60).routers[PRIMARY].world,
+        "m0",
+        Reaction::Silence,
+        None,
+    );
     let standby = &pair.run(10).routers[STANDBY];
-    assert_eq!(reactions::open(&standby.world)[0].reactions, [Reaction::Silence].into());
-    assert_eq!(standby.world.engine.spent_silences(&discord(), standby.world.now), None);
+    assert_eq!(
+        reactions::open(&standby.world)[0].reactions,
+        [Reaction::Silence].into()
+    );
+    assert_eq!(
+        standby
+            .world
+            .engine
+            .spent_silences(&discord(), standby.world.now),
+        None
+    );
     assert_eq!(standby.world.engine.learn(&standby.view), None);
     pair.routers[PRIMARY].runs = false;
-    let standby = &pair.receive("g", &[over(&critical("tank"))]).run(60).routers[STANDBY].world;
-    assert_eq!(standby.engine.spent_silences(&discord(), standby.now).unwrap().1.len(), 1);
+    let standby = &pair
+        .receive("g", &[over(&critical("tank"))])
+        .run(60)
+        .routers[STANDBY]
+        .world;
+    assert_eq!(
+        standby
+            .engine
+            .spent_silences(&discord(), standby.now)
+            .unwrap()
+            .1
+            .len(),
+        1
+    );
 }
 
 #[test]
 fn the_standby_takes_over_during_a_reboot_and_the_return_makes_no_sound() {
     let mut pair = Pair::new();
     pair.routers[PRIMARY].runs = false;
-    assert_eq!(pair.run(40).receive("g", &[critical("tank")]).run(4).told(&mail(), ""), [(STANDBY, Kind::Firing)]);
+    assert_eq!(
+        pair.run(40)
+            .receive("g", &[critical("tank")])
+            .run(4)
+            .told(&mail(), ""),
+        [(STANDBY, Kind::Firing)]
+    );
     pair.routers[PRIMARY].runs = true;
-    pair.routers[PRIMARY].world.receive(hook("r", &[over(&alert("RouterDown", "critical", "router", 10))]));
-    let late = pair.run(60).sent.iter().find(|sent| sent.kind == Kind::ResolvedLate).unwrap();
+    pair.routers[PRIMARY].world.receive(hook(
+        "r",
+        &[over(&alert("RouterDown", "critical", "router", 10))],
+    ));
+    let late = pair
+        .run(60)
+        .sent
+        .iter()
+        .find(|sent| sent.kind == Kind::ResolvedLate)
+        .unwrap();
     assert!(late.is_silent);
 }
 
-/// The standby learns of the edit with its first question, and of the message about the end with its second.
+/// The standby learns of the edit with its first question, and of the message about the end with
+/// its second.
 #[test]
 fn an_end_that_the_primary_sent_is_not_late_after_the_second_question_of_a_standby_that_returns() {
     let (mut pair, tank) = (Pair::new(), critical("tank"));
-    pair.routers[PRIMARY].failure = Some(Outcome::Retry { after: None, reason: "503".into() });
+    pair.routers[PRIMARY].failure = Some(Outcome::Retry {
+        after: None,
+        reason: "503".into(),
+    });
     pair.receive("g", std::slice::from_ref(&tank)).run(102);
-    let ended = Alert { ends_at: Some(pair.now()), ..over(&tank) };
+    let ended = Alert {
+        ends_at: Some(pair.now()),
+        ..over(&tank)
+    };
     pair.receive("g", &[ended]).run(2);
     (pair.routers[PRIMARY].failure, pair.routers[STANDBY].runs) = (None, false);
     pair.run(300).routers[STANDBY].runs = true;
     assert_eq!(pair.run(4).late_seconds(STANDBY, &discord()), None);
     let told = pair.run(600).told(&discord(), "tank");
-    assert_eq!(told, [(STANDBY, Kind::Firing), (PRIMARY, Kind::Edit), (PRIMARY, Kind::Resolved)]);
+    assert_eq!(
+        told,
+        [
+            (STANDBY, Kind::Firing),
+            (PRIMARY, Kind::Edit),
+            (PRIMARY, Kind::Resolved)
+        ]
+    );
 }
 
 fn tank(start: i64, finding: &str, evaluated: i64, seen: i64) -> Alert {
     let mut alert = alert("ZfsPoolDegraded", "critical", "tank", start);
     let [evaluated, seen] = [evaluated, seen].map(|offset| START.secs() + offset);
-    alert.annotations.insert("evidence".into(), format!("{finding} {evaluated} {seen} Degraded/odin/tank"));
+    alert.annotations.insert(
+        "evidence".into(),
+        format!("{finding} {evaluated} {seen} Degraded/odin/tank"),
+    );
     alert
 }
 
@@ -487,7 +799,9 @@ fn tank(start: i64, finding: &str, evaluated: i64, seen: i64) -> Alert {
 fn repaired_during_a_reboot() -> Pair {
     let mut pair = Pair::new();
     pair.receive("g", &[tank(0, "fault", 0, 0)]).run(60).routers[PRIMARY].runs = false;
-    pair.run(60).routers[STANDBY].world.receive(hook("g", &[over(&tank(0, "fault", 105, 105))]));
+    pair.run(60).routers[STANDBY]
+        .world
+        .receive(hook("g", &[over(&tank(0, "fault", 105, 105))]));
     pair.run(80).routers[PRIMARY].runs = true;
     pair.routers[PRIMARY].world.configure();
     pair.routers[PRIMARY].view = PartnerView::default();
@@ -499,8 +813,15 @@ fn repaired_during_a_reboot() -> Pair {
 fn a_prometheus_that_returns_reopens_only_what_it_has_seen_since_the_end() {
     for (after, last_seen, open) in [(0, 60, 0), (20, 60, 0), (20, 190, 1)] {
         let mut pair = repaired_during_a_reboot();
-        for router in &pair.run(after).receive("g", &[tank(200, "no_data", 200, last_seen)]).run(60).routers {
-            let episodes = router.world.decided(gjallarhorn_engine::DecisionKind::Opened);
+        for router in &pair
+            .run(after)
+            .receive("g", &[tank(200, "no_data", 200, last_seen)])
+            .run(60)
+            .routers
+        {
+            let episodes = router
+                .world
+                .decided(gjallarhorn_engine::DecisionKind::Opened);
             assert_eq!(
                 (router.world.engine.reported_alerts("am").len(), episodes),
                 (open, 1 + open),
@@ -514,30 +835,53 @@ fn a_prometheus_that_returns_reopens_only_what_it_has_seen_since_the_end() {
 fn a_fault_from_the_samples_before_a_reboot_rings_only_if_it_lasts() {
     for lasts in [false, true] {
         let (mut pair, again) = (repaired_during_a_reboot(), tank(210, "fault", 210, 210));
-        pair.run(20).receive("g", std::slice::from_ref(&again)).run(90);
-        pair.receive("g", &[if lasts { again } else { over(&again) }]).run(120);
-        assert_eq!(sounds(&pair).count(), usize::from(lasts), "{:#?}", pair.sent);
+        pair.run(20)
+            .receive("g", std::slice::from_ref(&again))
+            .run(90);
+        pair.receive("g", &[if lasts { again } else { over(&again) }])
+            .run(120);
+        assert_eq!(
+            sounds(&pair).count(),
+            usize::from(lasts),
+            "{:#?}",
+            pair.sent
+        );
     }
 }
 
-/// A fault from old samples follows the reboot. Alertmanager drops it without reporting its end, and the primary goes away again.
+/// A fault from old samples follows the reboot. Alertmanager drops it without reporting its end,
+/// and the primary goes away again.
 fn with_a_lost_echo() -> Pair {
     let mut pair = repaired_during_a_reboot();
-    pair.run(20).receive("g", &[tank(210, "fault", 210, 210)]).run(80);
+    pair.run(20)
+        .receive("g", &[tank(210, "fault", 210, 210)])
+        .run(80);
     for Router { world, .. } in &mut pair.routers {
-        let alerts = world.engine.reported_groups("am").into_iter().flat_map(|group| group.alerts).collect();
-        world.apply(&Event::Gone { source: "am".into(), alerts });
+        let alerts = world
+            .engine
+            .reported_groups("am")
+            .into_iter()
+            .flat_map(|group| group.alerts)
+            .collect();
+        world.apply(&Event::Gone {
+            source: "am".into(),
+            alerts,
+        });
     }
     pair.run(30).routers[PRIMARY].runs = false;
     pair
 }
 
 fn sounds(pair: &Pair) -> impl Iterator<Item = &Sent> {
-    pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent)
+    pair.sent
+        .iter()
+        .filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent)
 }
 
 fn sounds_about_tank(pair: &Pair) -> usize {
-    sounds(pair).filter(|sent| sent.line.contains("tank")).count()
+    sounds(pair)
+        .filter(|sent| sent.line.contains("tank"))
+        .count()
 }
 
 #[test]
@@ -557,7 +901,11 @@ fn a_fault_from_old_samples_that_alertmanager_has_dropped_ends_without_a_sound()
         for _ in 0..40 {
             pair.receive("w", &watchdog(pair.now())).run(60);
         }
-        assert!(pair.routers.iter().all(|router| router.world.engine.reported_alerts("am").is_empty()));
+        assert!(
+            pair.routers
+                .iter()
+                .all(|router| router.world.engine.reported_alerts("am").is_empty())
+        );
         assert_eq!(sounds_about_tank(&pair), 0, "{:#?}", pair.sent);
     }
 }
@@ -566,7 +914,12 @@ fn a_fault_from_old_samples_that_alertmanager_has_dropped_ends_without_a_sound()
 fn a_dropped_fault_after_a_reboot_rings_as_soon_as_it_is_seen_again() {
     let mut pair = with_a_lost_echo();
     assert_eq!(sounds_about_tank(pair.run(120)), 0, "{:#?}", pair.sent);
-    assert_eq!(sounds_about_tank(pair.receive("g", &[tank(210, "fault", 440, 440)]).run(4)), 1, "{:#?}", pair.sent);
+    assert_eq!(
+        sounds_about_tank(pair.receive("g", &[tank(210, "fault", 440, 440)]).run(4)),
+        1,
+        "{:#?}",
+        pair.sent
+    );
 }
 
 #[test]

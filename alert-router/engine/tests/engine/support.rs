@@ -1,11 +1,13 @@
-//! A small world around an engine: a clock that is set by hand, peers that answer as told, everything remembered.
+//! A small world around an engine: a clock that is set by hand, peers that answer as told,
+//! everything remembered.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    Alert, Capabilities, Decision, DecisionKind, DeliveryId, DiscordMessage, Engine, Event, Kind, Labels, MailMessage,
-    Mentions, Next, Notification, Outcome, Policy, Severity, Status, Target, TargetName, Timestamp, Webhook,
+    Alert, Capabilities, Decision, DecisionKind, DeliveryId, DiscordMessage, Engine, Event, Kind,
+    Labels, MailMessage, Mentions, Next, Notification, Outcome, Policy, Severity, Status, Target,
+    TargetName, Timestamp, Webhook,
 };
 use proptest::test_runner::Config as ProptestConfig;
 
@@ -17,7 +19,11 @@ pub(crate) const HOUR: u64 = 3600;
 
 /// So many random cases, unless `PROPTEST_CASES` has another number.
 pub(crate) fn cases(cases: u32) -> ProptestConfig {
-    ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
+    ProptestConfig {
+        cases,
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
 }
 
 pub(crate) fn discord() -> TargetName {
@@ -29,15 +35,38 @@ pub(crate) fn mail() -> TargetName {
 }
 
 /// What a mailbox can do.
-pub(crate) const MAIL: Capabilities = Capabilities { edit: false, attach: true, thread: true, greylisting: true };
+pub(crate) const MAIL: Capabilities = Capabilities {
+    edit: false,
+    attach: true,
+    thread: true,
+    greylisting: true,
+};
 
 /// Discord mentioning a role for criticals, and one mailbox.
 pub(crate) fn policy() -> Policy {
-    let mentions = BTreeMap::from([(Severity::Critical, Mentions { roles: vec![42], users: vec![] })]);
+    let mentions = BTreeMap::from([(
+        Severity::Critical,
+        Mentions {
+            roles: vec![42],
+            users: vec![],
+        },
+    )]);
     Policy {
         targets: BTreeMap::from([
-            (discord(), Target { mentions, ..Target::default() }),
-            (mail(), Target { can: MAIL, ..Target::default() }),
+            (
+                discord(),
+                Target {
+                    mentions,
+                    ..Target::default()
+                },
+            ),
+            (
+                mail(),
+                Target {
+                    can: MAIL,
+                    ..Target::default()
+                },
+            ),
         ]),
         ..Policy::default()
     }
@@ -64,7 +93,13 @@ impl World {
 
     /// A world whose engine knows nothing yet.
     pub(crate) fn fresh(policy: Policy) -> Self {
-        Self { engine: Engine::new(policy), now: START, decisions: Vec::new(), deliveries: 0, messages: 0 }
+        Self {
+            engine: Engine::new(policy),
+            now: START,
+            decisions: Vec::new(),
+            deliveries: 0,
+            messages: 0,
+        }
     }
 
     /// The machine's clock is set.
@@ -90,39 +125,64 @@ impl World {
     }
 
     pub(crate) fn receive(&mut self, mut webhook: Webhook) -> &mut Self {
-        for alert in webhook.alerts.iter_mut().filter(|alert| alert.status == Status::Resolved) {
+        for alert in webhook
+            .alerts
+            .iter_mut()
+            .filter(|alert| alert.status == Status::Resolved)
+        {
             alert.ends_at.get_or_insert(self.now);
         }
         self.deliveries += 1;
         let delivery = DeliveryId(format!("d{}", self.deliveries));
-        self.apply(&Event::Received { source: "am".to_owned(), delivery, webhook: Box::new(webhook) });
+        self.apply(&Event::Received {
+            source: "am".to_owned(),
+            delivery,
+            webhook: Box::new(webhook),
+        });
         self
     }
 
     /// Starts what the target should be told now; `None` when that is nothing.
     pub(crate) fn start(&mut self, target: &TargetName) -> Option<Notification> {
-        let Next::Notification(notification) = self.engine.next(target, self.now) else { return None };
-        self.apply(&Event::Started { notification: notification.clone() });
+        let Next::Notification(notification) = self.engine.next(target, self.now) else {
+            return None;
+        };
+        self.apply(&Event::Started {
+            notification: notification.clone(),
+        });
         Some(*notification)
     }
 
     pub(crate) fn answer(&mut self, notification: &Notification, outcome: Outcome) {
-        self.apply(&Event::Answered { attempt: notification.attempt.clone(), outcome });
+        self.apply(&Event::Answered {
+            attempt: notification.attempt.clone(),
+            outcome,
+        });
     }
 
     /// A peer that takes everything.
     pub(crate) fn deliver(&mut self, notification: &Notification) {
         self.messages += 1;
-        let (id, link) = (format!("m{}", self.messages), format!("https://discord.com/channels/1/2/{}", self.messages));
+        let (id, link) = (
+            format!("m{}", self.messages),
+            format!("https://discord.com/channels/1/2/{}", self.messages),
+        );
         let posted = notification.can.edit;
-        self.answer(notification, Outcome::Delivered { remote_id: posted.then_some(id), link: posted.then_some(link) });
+        self.answer(
+            notification,
+            Outcome::Delivered {
+                remote_id: posted.then_some(id),
+                link: posted.then_some(link),
+            },
+        );
     }
 
     /// Delivers the next notification, which must exist.
     pub(crate) fn deliver_next(&mut self, target: &TargetName) -> Notification {
         let next = self.engine.next(target, self.now);
-        let notification =
-            self.start(target).unwrap_or_else(|| unreachable!("nothing to deliver to {target}: {next:?}"));
+        let notification = self
+            .start(target)
+            .unwrap_or_else(|| unreachable!("nothing to deliver to {target}: {next:?}"));
         self.deliver(&notification);
         notification
     }
@@ -133,7 +193,9 @@ impl World {
         for _ in 0..1000 {
             match self.engine.next(target, self.now) {
                 Next::Notification(_) => told.push(self.deliver_next(target).kind),
-                Next::WaitUntil(at) if at.since(self.now) < Duration::from_secs(60) => self.now = at,
+                Next::WaitUntil(at) if at.since(self.now) < Duration::from_secs(60) => {
+                    self.now = at
+                }
                 Next::WaitUntil(_) | Next::Idle => break,
             }
         }
@@ -153,20 +215,34 @@ impl World {
     }
 
     pub(crate) fn decided(&self, what: DecisionKind) -> usize {
-        self.decisions.iter().filter(|decision| decision.what == what).count()
+        self.decisions
+            .iter()
+            .filter(|decision| decision.what == what)
+            .count()
     }
 }
 
 pub(crate) fn labels(pairs: &[(&str, &str)]) -> Labels {
-    pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()
+    pairs
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+        .collect()
 }
 
 /// An alert that began at `START + offset` seconds.
 pub(crate) fn alert(name: &str, severity: &str, pool: &str, offset: i64) -> Alert {
     Alert {
-        labels: labels(&[("alertname", name), ("severity", severity), ("instance", "odin"), ("pool", pool)]),
+        labels: labels(&[
+            ("alertname", name),
+            ("severity", severity),
+            ("instance", "odin"),
+            ("pool", pool),
+        ]),
         annotations: labels(&[
-            ("summary", &format!("odin: pool {pool} DEGRADED, can lose 0 more disks")),
+            (
+                "summary",
+                &format!("odin: pool {pool} DEGRADED, can lose 0 more disks"),
+            ),
             ("action", "Replace the disk"),
         ]),
         starts_at: Timestamp::from_secs(START.secs() + offset),
@@ -189,7 +265,10 @@ pub(crate) fn info(pool: &str) -> Alert {
 
 /// The same alert, over when it is received.
 pub(crate) fn over(alert: &Alert) -> Alert {
-    Alert { status: Status::Resolved, ..alert.clone() }
+    Alert {
+        status: Status::Resolved,
+        ..alert.clone()
+    }
 }
 
 /// A webhook of group `key` with these alerts, called resolved when all of them are.
@@ -198,7 +277,11 @@ pub(crate) fn hook(key: &str, alerts: &[Alert]) -> Webhook {
     Webhook {
         group_key: key.to_owned(),
         receiver: "home".to_owned(),
-        status: if resolved { Status::Resolved } else { Status::Firing },
+        status: if resolved {
+            Status::Resolved
+        } else {
+            Status::Firing
+        },
         group_labels: labels(&[("group", key)]),
         alerts: alerts.to_vec(),
         ..Webhook::default()

@@ -7,11 +7,19 @@ use crate::support::*;
 #[test]
 fn the_same_webhook_twice_tells_once() {
     let mut world = World::new(policy());
-    world.receive(hook("a", &[critical("tank")])).receive(hook("a", &[critical("tank")]));
+    world
+        .receive(hook("a", &[critical("tank")]))
+        .receive(hook("a", &[critical("tank")]));
     world.deliver_next(&discord());
     world.receive(hook("a", &[critical("tank")]));
     assert_eq!(world.deliver_all(&discord()), []);
-    assert_eq!((world.decided(DecisionKind::Fired), world.decided(DecisionKind::Duplicate)), (1, 2));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Fired),
+            world.decided(DecisionKind::Duplicate)
+        ),
+        (1, 2)
+    );
 }
 
 #[test]
@@ -20,14 +28,28 @@ fn absence_is_not_an_end() {
     world.receive(hook("a", &[critical("tank"), critical("backup")]));
     world.deliver_next(&discord());
     let gone = hook("a", &[over(&critical("tank"))]);
-    assert_eq!(gone.status, Status::Resolved, "the sender calls the group resolved");
+    assert_eq!(
+        gone.status,
+        Status::Resolved,
+        "the sender calls the group resolved"
+    );
     world.wait(60).receive(gone);
     let edit = world.deliver_next(&discord());
     assert_eq!(
-        (edit.kind, world.decided(DecisionKind::KeptOpen), world.decided(DecisionKind::Closed)),
+        (
+            edit.kind,
+            world.decided(DecisionKind::KeptOpen),
+            world.decided(DecisionKind::Closed)
+        ),
         (Kind::Edit, 1, 0)
     );
-    assert!(world.line(&edit).starts_with("🔴 odin: pool backup DEGRADED"), "{}", world.line(&edit));
+    assert!(
+        world
+            .line(&edit)
+            .starts_with("🔴 odin: pool backup DEGRADED"),
+        "{}",
+        world.line(&edit)
+    );
     assert!(
         world
             .discord(&edit)
@@ -43,13 +65,29 @@ fn a_cut_off_list_closes_nothing() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank")]));
     world.deliver_next(&discord());
-    let cut = Webhook { truncated_alerts: 2, ..hook("a", &[over(&critical("tank"))]) };
+    let cut = Webhook {
+        truncated_alerts: 2,
+        ..hook("a", &[over(&critical("tank"))])
+    };
     world.wait(60).receive(cut);
     assert_eq!(world.decided(DecisionKind::Closed), 0);
     let edit = world.deliver_next(&discord());
-    assert!(world.discord(&edit).embed.unwrap().description.contains("2 more alerts were left out by the sender"));
-    world.wait(60).receive(hook("a", &[over(&critical("tank"))]));
-    assert_eq!(world.decided(DecisionKind::Closed), 1, "the whole list closes it");
+    assert!(
+        world
+            .discord(&edit)
+            .embed
+            .unwrap()
+            .description
+            .contains("2 more alerts were left out by the sender")
+    );
+    world
+        .wait(60)
+        .receive(hook("a", &[over(&critical("tank"))]));
+    assert_eq!(
+        world.decided(DecisionKind::Closed),
+        1,
+        "the whole list closes it"
+    );
 }
 
 #[test]
@@ -57,11 +95,19 @@ fn the_same_start_after_an_end_is_a_refire() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank")]));
     world.deliver_all(&discord());
-    world.wait(60).receive(hook("a", &[over(&critical("tank"))]));
+    world
+        .wait(60)
+        .receive(hook("a", &[over(&critical("tank"))]));
     world.deliver_all(&discord());
     world.deliver_all(&mail());
     world.wait(900).receive(hook("a", &[critical("tank")]));
-    assert_eq!((world.decided(DecisionKind::Refired), world.deliver_next(&discord()).kind), (1, Kind::Firing));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Refired),
+            world.deliver_next(&discord()).kind
+        ),
+        (1, Kind::Firing)
+    );
 }
 
 #[test]
@@ -70,23 +116,39 @@ fn the_late_word_of_a_redundant_sender_does_not_ring_unless_it_stays() {
         let mut world = World::new(policy());
         world.receive(hook("a", &[critical("tank"), critical("backup")]));
         world.deliver_all(&discord());
-        world.wait(60).receive(hook("a", &[over(&critical("tank")), critical("backup")]));
+        world
+            .wait(60)
+            .receive(hook("a", &[over(&critical("tank")), critical("backup")]));
         world.deliver_all(&discord());
-        world.wait(5).receive(hook("a", &[critical("tank"), critical("backup")]));
-        assert!(world.start(&discord()).is_none_or(|notification| notification.kind == Kind::Edit), "no ring yet");
+        world
+            .wait(5)
+            .receive(hook("a", &[critical("tank"), critical("backup")]));
+        assert!(
+            world
+                .start(&discord())
+                .is_none_or(|notification| notification.kind == Kind::Edit),
+            "no ring yet"
+        );
         let mut world = {
             let mut fresh = World::new(policy());
             std::mem::swap(&mut fresh, &mut world);
             fresh
         };
         for notification in world.engine.in_flight() {
-            world.apply(&gjallarhorn_engine::Event::Interrupted { attempt: notification });
+            world.apply(&gjallarhorn_engine::Event::Interrupted {
+                attempt: notification,
+            });
         }
         if corrected {
-            world.wait(20).receive(hook("a", &[over(&critical("tank")), critical("backup")]));
+            world
+                .wait(20)
+                .receive(hook("a", &[over(&critical("tank")), critical("backup")]));
         }
         world.wait(300);
-        assert_eq!(world.deliver_all(&discord()).contains(&Kind::Joined), !corrected);
+        assert_eq!(
+            world.deliver_all(&discord()).contains(&Kind::Joined),
+            !corrected
+        );
     }
 }
 
@@ -96,10 +158,22 @@ fn a_later_start_without_an_end_is_a_new_firing() {
     world.receive(hook("a", &[critical("tank")]));
     world.deliver_all(&discord());
     let later = alert("ZfsPoolDegraded", "critical", "tank", 100);
-    world.wait(200).receive(hook("a", std::slice::from_ref(&later)));
-    assert_eq!((world.decided(DecisionKind::Refired), world.deliver_next(&discord()).kind), (1, Kind::Joined));
+    world
+        .wait(200)
+        .receive(hook("a", std::slice::from_ref(&later)));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Refired),
+            world.deliver_next(&discord()).kind
+        ),
+        (1, Kind::Joined)
+    );
     world.receive(hook("a", &[critical("tank")]));
-    assert_eq!(world.decided(DecisionKind::Ignored), 1, "the older start is an old word");
+    assert_eq!(
+        world.decided(DecisionKind::Ignored),
+        1,
+        "the older start is an old word"
+    );
     world.wait(60).receive(hook("a", &[over(&later)]));
     assert_eq!(world.decided(DecisionKind::Closed), 1);
 }
@@ -111,14 +185,26 @@ fn an_end_of_what_was_never_known_is_told_late_but_not_from_before_the_start() {
     assert_eq!(world.deliver_next(&discord()).kind, Kind::ResolvedLate);
     let before = alert("ZfsPoolDegraded", "critical", "tank", -200_000);
     world.receive(hook("b", &[over(&before)]));
-    assert_eq!((world.decided(DecisionKind::Ignored), world.deliver_all(&discord())), (1, vec![]));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Ignored),
+            world.deliver_all(&discord())
+        ),
+        (1, vec![])
+    );
 }
 
 #[test]
 fn a_watchdog_is_heard_and_never_told() {
     let mut world = World::new(policy());
     world.receive(hook("w", &[alert("Watchdog", "none", "x", 0)]));
-    assert_eq!((world.decided(DecisionKind::Heartbeat), world.deliver_all(&discord())), (1, vec![]));
+    assert_eq!(
+        (
+            world.decided(DecisionKind::Heartbeat),
+            world.deliver_all(&discord())
+        ),
+        (1, vec![])
+    );
 }
 
 #[test]
@@ -130,7 +216,12 @@ fn what_finds_no_room_is_counted_and_told_and_keeps_the_group_open() {
     world.receive(hook("a", &alerts));
     let notification = world.deliver_next(&discord());
     assert!(
-        world.discord(&notification).embed.unwrap().description.contains("the router had no room for 2 more alerts")
+        world
+            .discord(&notification)
+            .embed
+            .unwrap()
+            .description
+            .contains("the router had no room for 2 more alerts")
     );
     assert_eq!(world.decided(DecisionKind::Dropped), 1);
     let mut ended: Vec<_> = alerts.iter().take(3).map(over).collect();
@@ -165,7 +256,13 @@ fn a_full_table_refuses_new_groups_until_one_is_over_and_told_and_says_so() {
     world.apply(&Event::Clock);
     assert!(!world.engine.is_full());
     let end = world.deliver_next(&discord());
-    assert!(world.line(&end).starts_with("✅ alert router has room for new alerts again"), "{}", world.line(&end));
+    assert!(
+        world
+            .line(&end)
+            .starts_with("✅ alert router has room for new alerts again"),
+        "{}",
+        world.line(&end)
+    );
     world.receive(new);
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing);
 }
@@ -175,9 +272,14 @@ fn a_held_ring_is_not_let_go_by_something_else_that_joins() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[critical("tank"), critical("backup")]));
     world.deliver_all(&discord());
-    world.wait(60).receive(hook("a", &[over(&critical("tank")), critical("backup")]));
+    world
+        .wait(60)
+        .receive(hook("a", &[over(&critical("tank")), critical("backup")]));
     world.deliver_all(&discord());
-    world.wait(5).receive(hook("a", &[critical("tank"), critical("backup"), warning("photos")]));
+    world.wait(5).receive(hook(
+        "a",
+        &[critical("tank"), critical("backup"), warning("photos")],
+    ));
     assert_eq!(world.deliver_next(&discord()).kind, Kind::Edit);
     world.wait(280);
     assert_eq!(world.start(&discord()), None);
@@ -194,10 +296,20 @@ fn criticals_find_room_in_a_group_full_of_warnings() {
     world.receive(hook("a", &alerts));
     let notification = world.deliver_next(&discord());
     let message = world.discord(&notification);
-    assert!(message.content.starts_with("🔴") && !message.mentions.roles.is_empty(), "{}", message.content);
+    assert!(
+        message.content.starts_with("🔴") && !message.mentions.roles.is_empty(),
+        "{}",
+        message.content
+    );
     let file = message.attachment.unwrap().text;
     assert!((0..10).all(|n| file.contains(&format!("pool c{n} DEGRADED"))));
-    assert!(message.embed.unwrap().description.contains("the router had no room for 10 more alerts"));
+    assert!(
+        message
+            .embed
+            .unwrap()
+            .description
+            .contains("the router had no room for 10 more alerts")
+    );
 }
 
 #[test]
@@ -212,5 +324,9 @@ fn a_critical_that_joins_a_full_group_takes_the_place_of_a_warning() {
     world.wait(60).receive(hook("a", &alerts));
     let rise = world.deliver_next(&discord());
     assert_eq!(rise.kind, Kind::Escalated);
-    assert!(world.line(&rise).contains("pool tank DEGRADED"), "{}", world.line(&rise));
+    assert!(
+        world.line(&rise).contains("pool tank DEGRADED"),
+        "{}",
+        world.line(&rise)
+    );
 }

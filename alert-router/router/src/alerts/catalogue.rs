@@ -13,11 +13,22 @@ static CATALOGUE: LazyLock<Result<Catalogue>> =
 /// # Errors
 /// The program was built with a damaged file.
 pub fn catalogue() -> Result<&'static Catalogue> {
-    CATALOGUE.as_ref().map_err(|error| anyhow!("the list of alerts in this program is damaged: {error}"))
+    CATALOGUE
+        .as_ref()
+        .map_err(|error| anyhow!("the list of alerts in this program is damaged: {error}"))
 }
 
-/// The shipped value of a number that can be set. A rule that settings have changed has its values in the annotation `numbers`.
+/// The shipped value of a number that can be set. A rule that settings have changed has its values
+/// in the annotation `numbers`.
 #[must_use]
 pub fn default_number(alert: &str, number: &str) -> Option<f64> {
-    Some(catalogue().ok()?.alerts.get(alert)?.numbers.get(number)?.default)
+    Some(
+        catalogue()
+            .ok()?
+            .alerts
+            .get(alert)?
+            .numbers
+            .get(number)?
+            .default,
+    )
 }

@@ -1,4 +1,5 @@
-//! Reads the settings. Which keys are valid depends on the alert, so they are read with the catalogue at hand.
+//! Reads the settings. Which keys are valid depends on the alert, so they are read with the
+//! catalogue at hand.
 //!
 //! `_alerts.tpl` of the Helm chart accepts and refuses the same.
 
@@ -29,11 +30,16 @@ impl File {
     /// The settings, unless they have a mistake that no single line shows.
     pub(super) fn checked(self) -> anyhow::Result<Settings> {
         let File(settings) = self;
-        for (name, alert) in catalogue()?.alerts.iter().filter(|(name, _)| settings.alerts.contains_key(*name)) {
+        for (name, alert) in catalogue()?
+            .alerts
+            .iter()
+            .filter(|(name, _)| settings.alerts.contains_key(*name))
+        {
             let cases = settings.cases(name, alert);
             ensure!(cases.len() <= MAX_CASES, too_many(name));
             ensure!(
-                cases.iter().any(|case| case.is_on) || cases.iter().all(|case| case.values.enabled.is_some()),
+                cases.iter().any(|case| case.is_on)
+                    || cases.iter().all(|case| case.values.enabled.is_some()),
                 "{name} is not on anywhere, so its exceptions change nothing. Add `enabled: true` to it."
             );
         }
@@ -55,15 +61,27 @@ impl<'de> Visitor<'de> for Top {
         let (mut settings, mut seen) = (Settings::default(), BTreeSet::new());
         let mut key = |key: &str| match key.to_ascii_lowercase().as_str() {
             known if KEYS.contains(&known) => once(&mut seen, known),
-            _ if self.0.alerts.contains_key(key) => Err(format!("{key} belongs below a line `alerts:`, indented.")),
-            _ => Err(format!("unknown key `{}`. Known here: {}.{}", shown(key), listed(KEYS), suggestion(key, KEYS))),
+            _ if self.0.alerts.contains_key(key) => {
+                Err(format!("{key} belongs below a line `alerts:`, indented."))
+            }
+            _ => Err(format!(
+                "unknown key `{}`. Known here: {}.{}",
+                shown(key),
+                listed(KEYS),
+                suggestion(key, KEYS)
+            )),
         };
         while let Some(key) = map.next_key_seed(Text(&mut key))? {
             if key == "alerts" {
                 settings.alerts = map.next_value_seed(Any(Alerts(self.0)))?;
             } else {
-                let files = map.next_value_seed(Any(Files { catalogue: self.0, set: &key }))?;
-                settings.files.extend((!files.is_empty()).then_some((key, files)));
+                let files = map.next_value_seed(Any(Files {
+                    catalogue: self.0,
+                    set: &key,
+                }))?;
+                settings
+                    .files
+                    .extend((!files.is_empty()).then_some((key, files)));
             }
         }
         Ok(settings)
@@ -78,15 +96,20 @@ struct Files<'a> {
 
 impl Files<'_> {
     fn named(&self, name: &str) -> Result<BTreeSet<String>, String> {
-        let alerts = self.catalogue.alerts.values().filter(|alert| alert.set == self.set);
+        let alerts = self
+            .catalogue
+            .alerts
+            .values()
+            .filter(|alert| alert.set == self.set);
         let known: BTreeSet<&str> = alerts.map(|alert| alert.file.as_str()).collect();
         let lower = name.to_ascii_lowercase();
         match lower.strip_suffix(".yaml").unwrap_or(&lower) {
             "all" => Ok(known.into_iter().map(str::to_owned).collect()),
             file if known.contains(file) => Ok([file.to_owned()].into()),
-            _ if self.catalogue.alerts.contains_key(name) => {
-                Err(format!("`{}` lists rule files. For one alert, write `{name}: on` below `alerts`.", self.set))
-            }
+            _ if self.catalogue.alerts.contains_key(name) => Err(format!(
+                "`{}` lists rule files. For one alert, write `{name}: on` below `alerts`.",
+                self.set
+            )),
             _ => Err(format!(
                 "`{}` has no file `{}`. It has: {}, all.{}",
                 self.set,
@@ -139,7 +162,9 @@ impl<'de> Visitor<'de> for Alerts {
     fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Self::Value, M::Error> {
         let (mut alerts, mut seen) = (BTreeMap::new(), BTreeSet::new());
         let mut key = |name: &str| match self.0.alerts.get(name) {
-            Some(Alert { fixed: Some(why), .. }) => Err(format!("{name} has no settings: {why}.")),
+            Some(Alert {
+                fixed: Some(why), ..
+            }) => Err(format!("{name} has no settings: {why}.")),
             Some(alert) => Ok((once(&mut seen, name)?, alert)),
             None => Err(format!(
                 "there is no alert `{}`.{} `gjallarhorn-router alerts` lists them.",

@@ -17,37 +17,66 @@ pub const FOLDER: &str = "/var/lib/gjallarhorn-rules";
 const MARK: &str = ".gjallarhorn-alerts";
 
 /// The files that differ in a folder, and the names of ours that are no longer wanted.
-pub(super) fn differences<'a>(folder: &Path, files: &'a [RuleFile]) -> (Vec<&'a RuleFile>, Vec<String>) {
+pub(super) fn differences<'a>(
+    folder: &Path,
+    files: &'a [RuleFile],
+) -> (Vec<&'a RuleFile>, Vec<String>) {
     let is_there = |file: &RuleFile| {
-        bounded::read_text(&folder.join(&file.name), file.text.len()).is_ok_and(|old| old == file.text)
+        bounded::read_text(&folder.join(&file.name), file.text.len())
+            .is_ok_and(|old| old == file.text)
     };
     let ours = gjallarhorn_release::rule_files().map(|(set, file, _)| file_name(set, file));
-    let unwanted = ours.filter(|name| files.iter().all(|file| file.name != *name) && folder.join(name).exists());
-    (files.iter().filter(|file| !is_there(file)).collect(), unwanted.collect())
+    let unwanted = ours
+        .filter(|name| files.iter().all(|file| file.name != *name) && folder.join(name).exists());
+    (
+        files.iter().filter(|file| !is_there(file)).collect(),
+        unwanted.collect(),
+    )
 }
 
-/// Writes the files that differ, if promtool accepts them, and deletes those that are no longer wanted. Returns what was done.
+/// Writes the files that differ, if promtool accepts them, and deletes those that are no longer
+/// wanted. Returns what was done.
 ///
 /// # Errors
-/// A file cannot be written, promtool refuses one, or without `force` a file of somebody else would be lost.
+/// A file cannot be written, promtool refuses one, or without `force` a file of somebody else would
+/// be lost.
 pub fn write(folder: &Path, files: &[RuleFile], force: bool) -> Result<String> {
     let (changed, unwanted) = differences(folder, files);
     let is_ours = force || folder == Path::new(FOLDER) || folder.join(MARK).exists();
-    let mut lost = changed.iter().map(|file| &file.name).chain(&unwanted).map(|name| folder.join(name));
+    let mut lost = changed
+        .iter()
+        .map(|file| &file.name)
+        .chain(&unwanted)
+        .map(|name| folder.join(name));
     if let Some(path) = lost.find(|path| !is_ours && path.exists()) {
-        bail!("{} was not written by this command, so nothing was changed. --force replaces it", path.display());
+        bail!(
+            "{} was not written by this command, so nothing was changed. --force replaces it",
+            path.display()
+        );
     }
     let written = replace(folder, &changed, &unwanted);
-    let checked = written.map_err(|error| match error.downcast_ref::<std::io::Error>().map(std::io::Error::kind) {
-        Some(ErrorKind::PermissionDenied) => {
-            anyhow!("no permission to write to {}. Run it with sudo", folder.display())
+    let checked = written.map_err(|error| {
+        match error
+            .downcast_ref::<std::io::Error>()
+            .map(std::io::Error::kind)
+        {
+            Some(ErrorKind::PermissionDenied) => {
+                anyhow!(
+                    "no permission to write to {}. Run it with sudo",
+                    folder.display()
+                )
+            }
+            Some(_) => error.context(format!("cannot write to {}", folder.display())),
+            None => error,
         }
-        Some(_) => error.context(format!("cannot write to {}", folder.display())),
-        None => error,
     })?;
     Ok(match (changed.len(), unwanted.len()) {
         (0, 0) => format!("{} has these rules already\n", folder.display()),
-        (written, 0) => format!("{checked}{}: {written} of {} rule files written\n", folder.display(), files.len()),
+        (written, 0) => format!(
+            "{checked}{}: {written} of {} rule files written\n",
+            folder.display(),
+            files.len()
+        ),
         (written, deleted) => {
             format!(
                 "{checked}{}: {written} of {} rule files written, {deleted} deleted\n",
@@ -58,17 +87,24 @@ pub fn write(folder: &Path, files: &[RuleFile], force: bool) -> Result<String> {
     })
 }
 
-/// Replaces no file before all are on the disk and checked. Prometheus runs as another user, so everybody may read new ones.
+/// Replaces no file before all are on the disk and checked. Prometheus runs as another user, so
+/// everybody may read new ones.
 fn replace(folder: &Path, changed: &[&RuleFile], unwanted: &[String]) -> Result<&'static str> {
     whole_file::create_public_folders(folder)?;
-    let drafts = changed.iter().map(|file| Draft::new(&folder.join(&file.name), &file.text, Access::Public));
+    let drafts = changed
+        .iter()
+        .map(|file| Draft::new(&folder.join(&file.name), &file.text, Access::Public));
     let drafts = drafts.collect::<Result<Vec<Draft>, _>>()?;
     let checked = validate(&drafts)?;
     if folder != Path::new(FOLDER) && !folder.join(MARK).exists() {
         whole_file::replace(&folder.join(MARK), "", Access::Usual)?;
     }
-    drafts.into_iter().try_for_each(|draft| draft.commit().map(drop))?;
-    unwanted.iter().try_for_each(|name| fs::remove_file(folder.join(name)))?;
+    drafts
+        .into_iter()
+        .try_for_each(|draft| draft.commit().map(drop))?;
+    unwanted
+        .iter()
+        .try_for_each(|name| fs::remove_file(folder.join(name)))?;
     Ok(checked)
 }
 
@@ -78,7 +114,9 @@ fn validate(drafts: &[Draft]) -> Result<&'static str> {
         return Ok("");
     }
     let mut command = limited("promtool");
-    command.args(["check", "rules", "--"]).args(drafts.iter().map(Draft::path));
+    command
+        .args(["check", "rules", "--"])
+        .args(drafts.iter().map(Draft::path));
     match outcome(&mut command).context("promtool refuses the new rules, so nothing was changed")? {
         Some(()) => Ok("promtool accepts the new rules\n"),
         None => Ok("promtool is not installed, so it has not checked the new rules\n"),
@@ -100,6 +138,10 @@ pub(super) fn outcome(command: &mut Command) -> Result<Option<()>> {
         Err(error) => bail!("it cannot be started: {error}"),
         Ok(output) if output.status.code() == Some(NOT_FOUND) => Ok(None),
         Ok(output) if output.status.success() => Ok(Some(())),
-        Ok(output) => bail!("{} ({})", String::from_utf8_lossy(&output.stderr).trim(), output.status),
+        Ok(output) => bail!(
+            "{} ({})",
+            String::from_utf8_lossy(&output.stderr).trim(),
+            output.status
+        ),
     }
 }

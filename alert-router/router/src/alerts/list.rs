@@ -16,22 +16,44 @@ use super::source::{SETTINGS, Source};
 /// As [`catalogue`].
 pub fn table(source: &Source) -> Result<String> {
     let alerts = &catalogue()?.alerts;
-    let files: BTreeSet<(&str, &str)> =
-        alerts.values().map(|alert| (alert.set.as_str(), alert.file.as_str())).collect();
-    let mut rows = vec![["ALERT", "FILE", "APPLIES TO", "SEVERITY", "FOR", "NUMBERS"].map(str::to_owned)];
+    let files: BTreeSet<(&str, &str)> = alerts
+        .values()
+        .map(|alert| (alert.set.as_str(), alert.file.as_str()))
+        .collect();
+    let mut rows =
+        vec![["ALERT", "FILE", "APPLIES TO", "SEVERITY", "FOR", "NUMBERS"].map(str::to_owned)];
     for place in files {
-        for (name, alert) in alerts.iter().filter(|(_, alert)| (alert.set.as_str(), alert.file.as_str()) == place) {
+        for (name, alert) in alerts
+            .iter()
+            .filter(|(_, alert)| (alert.set.as_str(), alert.file.as_str()) == place)
+        {
             let cases = source.settings.cases(name, alert);
-            rows.extend(cases.iter().map(|case| row(name, alert, case, cases.len() > 1)));
+            rows.extend(
+                cases
+                    .iter()
+                    .map(|case| row(name, alert, case, cases.len() > 1)),
+            );
         }
     }
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or_default();
+    let width = |column: usize| {
+        rows.iter()
+            .map(|row| row[column].chars().count())
+            .max()
+            .unwrap_or_default()
+    };
     let widths: [usize; 6] = std::array::from_fn(width);
     let line = |row: &[String; 6]| {
-        let cells: String = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}  ")).collect();
+        let cells: String = row
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| format!("{cell:width$}  "))
+            .collect();
         format!("{}\n", cells.trim_end())
     };
-    let file = source.file.as_ref().map_or_else(|| SETTINGS.to_owned(), |file| file.display().to_string());
+    let file = source
+        .file
+        .as_ref()
+        .map_or_else(|| SETTINGS.to_owned(), |file| file.display().to_string());
     Ok(format!(
         "{}\n* is your setting. To change one, edit {file} and run `sudo gjallarhorn-router alerts apply`.\n",
         rows.iter().map(line).collect::<String>()
@@ -45,18 +67,33 @@ pub fn table(source: &Source) -> Result<String> {
 pub fn changes(source: &Source) -> Result<String> {
     let mut lines = Vec::new();
     for (set, files) in &source.settings.files {
-        lines.push(format!("{set} rules: {}", files.iter().cloned().collect::<Vec<_>>().join(", ")));
+        lines.push(format!(
+            "{set} rules: {}",
+            files.iter().cloned().collect::<Vec<_>>().join(", ")
+        ));
     }
-    for (name, alert) in catalogue()?.alerts.iter().filter(|(name, _)| source.settings.alerts.contains_key(*name)) {
+    for (name, alert) in catalogue()?
+        .alerts
+        .iter()
+        .filter(|(name, _)| source.settings.alerts.contains_key(*name))
+    {
         let cases = source.settings.cases(name, alert);
         lines.extend(cases.iter().map(|case| {
-            let words = Some(case.words(alert)).filter(|words| words != "default" || source.settings.includes(alert));
-            format!("{name}, {}: {}", applies_to(alert, case, cases.len() > 1), words.as_deref().unwrap_or("on"))
+            let words = Some(case.words(alert))
+                .filter(|words| words != "default" || source.settings.includes(alert));
+            format!(
+                "{name}, {}: {}",
+                applies_to(alert, case, cases.len() > 1),
+                words.as_deref().unwrap_or("on")
+            )
         }));
     }
     let lines: String = lines.iter().map(|line| format!("  {line}\n")).collect();
     Ok(match &source.file {
-        Some(file) if lines.is_empty() => format!("{} has no settings, so the defaults apply\n", file.display()),
+        Some(file) if lines.is_empty() => format!(
+            "{} has no settings, so the defaults apply\n",
+            file.display()
+        ),
         Some(file) => format!("{}:\n{lines}", file.display()),
         None => "there is no file with alert settings, so the defaults apply\n".to_owned(),
     })
@@ -64,19 +101,44 @@ pub fn changes(source: &Source) -> Result<String> {
 
 fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String; 6] {
     let (values, mark) = (&case.values, |is_set: bool| if is_set { "*" } else { "" });
-    let file = if alert.set == "essential" { alert.file.clone() } else { format!("{}: {}", alert.set, alert.file) };
+    let file = if alert.set == "essential" {
+        alert.file.clone()
+    } else {
+        format!("{}: {}", alert.set, alert.file)
+    };
     let severity = match &values.severity {
         _ if !case.is_on => format!("off{}", mark(values.enabled.is_some())),
         Some(severity) => format!("{severity}*"),
-        None => alert.rules.iter().map(|rule| rule.severity.as_str()).collect::<Vec<_>>().join("/"),
+        None => alert
+            .rules
+            .iter()
+            .map(|rule| rule.severity.as_str())
+            .collect::<Vec<_>>()
+            .join("/"),
     };
-    let mut waits: Vec<u64> = alert.rules.iter().map(|rule| values.wait.unwrap_or(rule.wait)).collect();
+    let mut waits: Vec<u64> = alert
+        .rules
+        .iter()
+        .map(|rule| values.wait.unwrap_or(rule.wait))
+        .collect();
     waits.dedup();
-    let waits: Vec<String> = waits.into_iter().map(|wait| Span::<0, { u64::MAX }>::seconds(wait).to_string()).collect();
+    let waits: Vec<String> = waits
+        .into_iter()
+        .map(|wait| Span::<0, { u64::MAX }>::seconds(wait).to_string())
+        .collect();
     let numbers = alert.numbers.iter().map(|(key, number)| {
         let set = values.numbers.get(key);
-        let key = if alert.threshold.as_ref() == Some(key) { "threshold" } else { key };
-        format!("{key}: {}{} {}", set.unwrap_or(&number.default), mark(set.is_some()), number.unit)
+        let key = if alert.threshold.as_ref() == Some(key) {
+            "threshold"
+        } else {
+            key
+        };
+        format!(
+            "{key}: {}{} {}",
+            set.unwrap_or(&number.default),
+            mark(set.is_some()),
+            number.unit
+        )
     });
     let wait = format!("{}{}", waits.join("/"), mark(values.wait.is_some()));
     [
@@ -91,7 +153,10 @@ fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String;
 
 /// `pool tank on odin`, or the kinds of things for which the alert can be set.
 pub(super) fn applies_to(alert: &Alert, case: &Case, has_exceptions: bool) -> String {
-    let kind = alert.subject.as_ref().map_or("host", |subject| &subject.kind);
+    let kind = alert
+        .subject
+        .as_ref()
+        .map_or("host", |subject| &subject.kind);
     match (case.host.name(), case.subject.name()) {
         (Some(host), Some(subject)) => format!("{kind} {subject} on {host}"),
         (None, Some(subject)) => format!("{kind} {subject}"),

@@ -1,7 +1,7 @@
 //! The alert settings of a user, and the rule files that follow from them.
 //!
-//! [`Source`] reads the file, and `gjallarhorn_rules` makes the rules. [`folder`] writes them, [`reload`] has Prometheus load them, and
-//! [`review`] says whether they are in force.
+//! [`Source`] reads the file, and `gjallarhorn_rules` makes the rules. [`folder`] writes them,
+//! [`reload`] has Prometheus load them, and [`review`] says whether they are in force.
 
 mod catalogue;
 mod file;

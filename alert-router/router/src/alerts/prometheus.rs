@@ -27,10 +27,22 @@ const LIMIT_BYTES: usize = 32 << 20;
 /// The URL is invalid, or a secret cannot be read.
 pub fn connect(url: &str, config: &Config) -> Result<Api> {
     let access = &config.prometheus_access;
-    let secrets: Vec<_> =
-        access.bearer_token_file.iter().chain(access.basic_auth.iter().map(|one| &one.password_file)).collect();
-    let credentials = Credentials::read(&secrets, &Vec::from_iter(access.extra_root_file.as_deref()))?;
-    Ok(Api::new(url, access, &credentials, Settings { body_limit: LIMIT_BYTES, ..Settings::default() })?)
+    let secrets: Vec<_> = access
+        .bearer_token_file
+        .iter()
+        .chain(access.basic_auth.iter().map(|one| &one.password_file))
+        .collect();
+    let credentials =
+        Credentials::read(&secrets, &Vec::from_iter(access.extra_root_file.as_deref()))?;
+    Ok(Api::new(
+        url,
+        access,
+        &credentials,
+        Settings {
+            body_limit: LIMIT_BYTES,
+            ..Settings::default()
+        },
+    )?)
 }
 
 /// The rules that Prometheus has.
@@ -72,16 +84,26 @@ fn is(labels: &Labels, name: &str, value: &str) -> bool {
 
 impl Group {
     fn settings(&self) -> impl Iterator<Item = &Labels> {
-        self.rules.iter().filter(|rule| rule.name == SETTING).map(|rule| &rule.labels)
+        self.rules
+            .iter()
+            .filter(|rule| rule.name == SETTING)
+            .map(|rule| &rule.labels)
     }
 }
 
 impl Loaded {
     pub(super) async fn ask(api: &Api) -> Result<Loaded> {
         let response = api.get("/api/v1/rules?type=record").await?;
-        ensure!(response.status == 200, "{} answers with status {}", api.url(), response.status);
+        ensure!(
+            response.status == 200,
+            "{} answers with status {}",
+            api.url(),
+            response.status
+        );
         let answer = serde_json::from_slice::<Answer>(&response.body).ok();
-        Ok(answer.with_context(|| format!("{} does not answer as Prometheus does", api.url()))?.data)
+        Ok(answer
+            .with_context(|| format!("{} does not answer as Prometheus does", api.url()))?
+            .data)
     }
 
     /// The labels of the recorded settings.
@@ -105,7 +127,9 @@ impl Loaded {
 
     /// Whether it loads a file of this folder.
     pub(super) fn uses(&self, folder: &Path) -> bool {
-        self.groups.iter().any(|group| group.file.starts_with(folder))
+        self.groups
+            .iter()
+            .any(|group| group.file.starts_with(folder))
     }
 
     /// The first thing that tells its rules from these files.
@@ -116,7 +140,12 @@ impl Loaded {
         }
         let path = |group: &Group| shown(&group.file.display().to_string());
         for (name, settings) in &wanted {
-            match self.groups.iter().filter(|group| group.name == *name).collect::<Vec<_>>()[..] {
+            match self
+                .groups
+                .iter()
+                .filter(|group| group.name == *name)
+                .collect::<Vec<_>>()[..]
+            {
                 [] => return Ok(Some(Difference::Other(None))),
                 [one] if one.settings().eq(settings) => {}
                 [one] => return Ok(Some(Difference::Other(Some(one.file.clone())))),
@@ -127,10 +156,16 @@ impl Loaded {
         let is_added = |group: &&Group| {
             let name = group.file.file_name().unwrap_or_default().to_string_lossy();
             let is_ours = group.name.starts_with("gjallarhorn-")
-                && ["house-", "optional-"].iter().any(|set| name.starts_with(set));
+                && ["house-", "optional-"]
+                    .iter()
+                    .any(|set| name.starts_with(set));
             is_ours && !wanted.contains_key(&group.name)
         };
-        Ok(self.groups.iter().find(is_added).map(|group| Difference::Other(Some(group.file.clone()))))
+        Ok(self
+            .groups
+            .iter()
+            .find(is_added)
+            .map(|group| Difference::Other(Some(group.file.clone()))))
     }
 }
 
@@ -148,43 +183,86 @@ pub(super) struct Known(BTreeMap<String, BTreeSet<(String, String)>>);
 
 impl Known {
     /// A sentence if Prometheus has seen no such host, pool or backup in the last day.
-    pub(super) async fn warning(&mut self, api: &Api, named: Named<'_>, alert: &Alert) -> Result<Option<String>> {
+    pub(super) async fn warning(
+        &mut self,
+        api: &Api,
+        named: Named<'_>,
+        alert: &Alert,
+    ) -> Result<Option<String>> {
         let (metric, host_label, subject_label, having) = witness(named.alert, alert);
-        let text = format!("group by ({host_label}, {subject_label}) (last_over_time({metric}[1d]))");
+        let text =
+            format!("group by ({host_label}, {subject_label}) (last_over_time({metric}[1d]))");
         if !self.0.contains_key(&text) {
-            let series = query(api, &text).await.map_err(|why| anyhow!("{}: {why}", api.url()))?;
+            let series = query(api, &text)
+                .await
+                .map_err(|why| anyhow!("{}: {why}", api.url()))?;
             let label = |labels: &Labels, name: &str| labels.get(name).cloned().unwrap_or_default();
-            let pairs = series.iter().map(|one| (label(&one.metric, host_label), label(&one.metric, subject_label)));
+            let pairs = series.iter().map(|one| {
+                (
+                    label(&one.metric, host_label),
+                    label(&one.metric, subject_label),
+                )
+            });
             self.0.insert(text.clone(), pairs.collect());
         }
         let all = self.0.get(&text).into_iter().flatten();
-        let of_host = all.clone().filter(|(instance, _)| named.host.is_none_or(|host| names_host(host, instance)));
+        let of_host = all
+            .clone()
+            .filter(|(instance, _)| named.host.is_none_or(|host| names_host(host, instance)));
         let subjects: BTreeSet<&str> = of_host.map(|(_, subject)| subject.as_str()).collect();
-        let (what, name, known): (String, &str, BTreeSet<&str>) = match (named.host, named.subject, &alert.subject) {
-            (Some(host), ..) if subjects.is_empty() => {
-                (format!("host `{}`{having}", shown(host)), host, all.map(|(host, _)| host.as_str()).collect())
-            }
-            (host, Some(name), Some(subject)) if !subjects.contains(name) => {
-                let on = host.map(|host| format!(" on {}", shown(host))).unwrap_or_default();
-                (format!("{} `{}`{on}", subject.kind, shown(name)), name, subjects)
-            }
-            _ => return Ok(None),
-        };
+        let (what, name, known): (String, &str, BTreeSet<&str>) =
+            match (named.host, named.subject, &alert.subject) {
+                (Some(host), ..) if subjects.is_empty() => (
+                    format!("host `{}`{having}", shown(host)),
+                    host,
+                    all.map(|(host, _)| host.as_str()).collect(),
+                ),
+                (host, Some(name), Some(subject)) if !subjects.contains(name) => {
+                    let on = host
+                        .map(|host| format!(" on {}", shown(host)))
+                        .unwrap_or_default();
+                    (
+                        format!("{} `{}`{on}", subject.kind, shown(name)),
+                        name,
+                        subjects,
+                    )
+                }
+                _ => return Ok(None),
+            };
         let hint = match suggestion(name, known.clone()) {
-            hint if hint.is_empty() && !known.is_empty() => format!(" It knows: {}.", listed(known)),
+            hint if hint.is_empty() && !known.is_empty() => {
+                format!(" It knows: {}.", listed(known))
+            }
             hint => hint,
         };
-        Ok(Some(format!("Prometheus knows no {what}, so that setting of {} has no effect yet.{hint}", named.alert)))
+        Ok(Some(format!(
+            "Prometheus knows no {what}, so that setting of {} has no effect yet.{hint}",
+            named.alert
+        )))
     }
 }
 
-/// A metric that all things of an alert have, its labels for host and subject, and words for such a host.
+/// A metric that all things of an alert have, its labels for host and subject, and words for such a
+/// host.
 fn witness(name: &str, alert: &Alert) -> (&'static str, &'static str, &'static str, &'static str) {
-    match (alert.subject.as_ref().map(|subject| subject.kind.as_str()), alert.host_label.as_deref()) {
+    match (
+        alert.subject.as_ref().map(|subject| subject.kind.as_str()),
+        alert.host_label.as_deref(),
+    ) {
         (Some("pool"), _) => ("zfs_pool_imported", "instance", "pool", " with a pool"),
-        (Some(_), _) => ("backup_target_info", "instance", "target", " that watches backups"),
+        (Some(_), _) => (
+            "backup_target_info",
+            "instance",
+            "target",
+            " that watches backups",
+        ),
         (None, Some("node")) => ("quorum_member_info", "node", "cluster", " in a cluster"),
-        _ if name.starts_with("KubeNode") => ("kube_node_status_condition", "node", "job", " in Kubernetes"),
+        _ if name.starts_with("KubeNode") => (
+            "kube_node_status_condition",
+            "node",
+            "job",
+            " in Kubernetes",
+        ),
         _ if name.starts_with("Host") => (
             "{__name__=~\"host_name_info|node_time_seconds\"}",
             "instance",

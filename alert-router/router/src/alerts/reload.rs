@@ -24,7 +24,8 @@ enum Told {
     Not,
 }
 
-/// Reloads Prometheus, by its API or as a service of this machine, and says whether it has these files.
+/// Reloads Prometheus, by its API or as a service of this machine, and says whether it has these
+/// files.
 pub async fn reload(api: Option<&Api>, folder: &Path, files: &[RuleFile]) -> Remark {
     let told = match tell(api, folder).await {
         Ok(told) => told,
@@ -35,13 +36,20 @@ pub async fn reload(api: Option<&Api>, folder: &Path, files: &[RuleFile]) -> Rem
         folder.display()
     );
     let Some(api) = api else {
-        let start = if told == Told::Not { "reload Prometheus" } else { "Prometheus was reloaded" };
-        return Verdict::NotChecked
-            .because(format!("{start}. {advice}. With --prometheus URL, this command checks that"));
+        let start = if told == Told::Not {
+            "reload Prometheus"
+        } else {
+            "Prometheus was reloaded"
+        };
+        return Verdict::NotChecked.because(format!(
+            "{start}. {advice}. With --prometheus URL, this command checks that"
+        ));
     };
     let mut tries = if told == Told::BySignal { TRIES } else { 0 };
     loop {
-        let found = Loaded::ask(api).await.and_then(|loaded| Ok((loaded.difference(files)?, loaded.uses(folder))));
+        let found = Loaded::ask(api)
+            .await
+            .and_then(|loaded| Ok((loaded.difference(files)?, loaded.uses(folder))));
         let text = match found {
             Ok((None, _)) if told == Told::Not => {
                 return Verdict::InForce.because("Prometheus has these settings. If a file was written, reload it");
@@ -77,13 +85,20 @@ async fn tell(api: Option<&Api>, folder: &Path) -> Result<Told> {
     {
         match response.status {
             200 => return Ok(Told::ByRequest),
-            500 => bail!("Prometheus refuses to reload: {}", shown(&String::from_utf8_lossy(&response.body))),
+            500 => bail!(
+                "Prometheus refuses to reload: {}",
+                shown(&String::from_utf8_lossy(&response.body))
+            ),
             _ => {}
         }
     }
     // The Prometheus of this machine may not be the one that another folder is for.
-    let is_active =
-        || matches!(outcome(limited("systemctl").args(["--quiet", "is-active", "prometheus"])), Ok(Some(())));
+    let is_active = || {
+        matches!(
+            outcome(limited("systemctl").args(["--quiet", "is-active", "prometheus"])),
+            Ok(Some(()))
+        )
+    };
     if folder != Path::new(FOLDER) || !is_active() {
         return Ok(Told::Not);
     }

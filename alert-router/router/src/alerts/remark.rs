@@ -24,6 +24,9 @@ pub struct Remark {
 
 impl Verdict {
     pub(super) fn because(self, text: impl Into<String>) -> Remark {
-        Remark { verdict: self, text: text.into() }
+        Remark {
+            verdict: self,
+            text: text.into(),
+        }
     }
 }

@@ -18,8 +18,8 @@ use crate::config::Config;
 
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
-/// Compares the settings with the rules of the Prometheus at `url`, or else with the usual folder. Also names the hosts
-/// for which an alert has no data.
+/// Compares the settings with the rules of the Prometheus at `url`, or else with the usual folder.
+/// Also names the hosts for which an alert has no data.
 ///
 /// # Errors
 /// The program was built with damaged files.
@@ -50,11 +50,17 @@ async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Ve
             "Prometheus loads both {one} and {other}. Keep only the directory of `alerts apply` in its `rule_files`"
         ))),
     };
-    Ok(verdict.into_iter().chain(doubts(source, Some(api)).await?).collect())
+    Ok(verdict
+        .into_iter()
+        .chain(doubts(source, Some(api)).await?)
+        .collect())
 }
 
 async fn ask(url: Option<&String>, config: &Config) -> Result<(Api, Loaded)> {
-    let api = connect(url.context("its URL is unknown. Set `prometheus`, or use --prometheus")?, config)?;
+    let api = connect(
+        url.context("its URL is unknown. Set `prometheus`, or use --prometheus")?,
+        config,
+    )?;
     let loaded = Loaded::ask(&api).await?;
     Ok((api, loaded))
 }
@@ -64,13 +70,22 @@ async fn on_disk(source: &Source, why: &str) -> Result<Vec<Remark>> {
     let (folder, has_settings) = (Path::new(FOLDER), source.settings != Settings::default());
     let is_outdated = |files| differences(folder, files) != (Vec::new(), Vec::new());
     let verdict = if folder.exists() && is_outdated(&source.rule_files()?) {
-        Some(Verdict::NotInForce.because(format!("{FOLDER} has other rules than the settings make. {APPLY}")))
+        Some(Verdict::NotInForce.because(format!(
+            "{FOLDER} has other rules than the settings make. {APPLY}"
+        )))
     } else if has_settings && !folder.exists() {
-        Some(Verdict::NotChecked.because(format!("there is no {FOLDER}, and Prometheus was not asked: {why}. {APPLY}")))
+        Some(Verdict::NotChecked.because(format!(
+            "there is no {FOLDER}, and Prometheus was not asked: {why}. {APPLY}"
+        )))
     } else {
-        has_settings.then(|| Verdict::NotChecked.because(format!("whether Prometheus has loaded {FOLDER}: {why}")))
+        has_settings.then(|| {
+            Verdict::NotChecked.because(format!("whether Prometheus has loaded {FOLDER}: {why}"))
+        })
     };
-    Ok(verdict.into_iter().chain(doubts(source, None).await?).collect())
+    Ok(verdict
+        .into_iter()
+        .chain(doubts(source, None).await?)
+        .collect())
 }
 
 /// Settings that may not do what was meant. With Prometheus, also names that it does not know.
@@ -80,31 +95,60 @@ async fn on_disk(source: &Source, why: &str) -> Result<Vec<Remark>> {
 pub async fn doubts(source: &Source, api: Option<&Api>) -> Result<Vec<Remark>> {
     let mut remarks = overtaken(&source.settings)?;
     if let Some(api) = api {
-        let names = source.settings.alerts.iter().flat_map(|(alert, setting)| names(alert, setting));
+        let names = source
+            .settings
+            .alerts
+            .iter()
+            .flat_map(|(alert, setting)| names(alert, setting));
         remarks.extend(unknown_names(api, names.collect()).await?);
     }
     Ok(remarks)
 }
 
 fn names<'a>(alert: &'a str, all: &'a Setting) -> Vec<Named<'a>> {
-    let mut names: Vec<Named<'_>> =
-        all.subjects.keys().map(|name| Named { alert, host: None, subject: Some(name) }).collect();
+    let mut names: Vec<Named<'_>> = all
+        .subjects
+        .keys()
+        .map(|name| Named {
+            alert,
+            host: None,
+            subject: Some(name),
+        })
+        .collect();
     for (host, setting) in &all.hosts {
-        let subjects =
-            setting.subjects.keys().map(|name| Some(name.as_str())).chain(setting.subjects.is_empty().then_some(None));
-        names.extend(subjects.map(|subject| Named { alert, host: Some(host), subject }));
+        let subjects = setting
+            .subjects
+            .keys()
+            .map(|name| Some(name.as_str()))
+            .chain(setting.subjects.is_empty().then_some(None));
+        names.extend(subjects.map(|subject| Named {
+            alert,
+            host: Some(host),
+            subject,
+        }));
     }
     names
 }
 
-/// The rules have a case for each host with each pool, so only single names are what somebody wrote.
+/// The rules have a case for each host with each pool, so only single names are what somebody
+/// wrote.
 fn recorded_names(loaded: &Loaded) -> BTreeSet<Named<'_>> {
     let mut names = BTreeSet::new();
     for labels in loaded.settings() {
         let label = |name: &str| labels.get(name).map(String::as_str);
-        let nothing = Named { alert: label("alertname").unwrap_or_default(), host: None, subject: None };
-        names.extend(label("host").map(|host| Named { host: Some(host), ..nothing }));
-        names.extend(label("pool").or(label("backup")).map(|subject| Named { subject: Some(subject), ..nothing }));
+        let nothing = Named {
+            alert: label("alertname").unwrap_or_default(),
+            host: None,
+            subject: None,
+        };
+        names.extend(label("host").map(|host| Named {
+            host: Some(host),
+            ..nothing
+        }));
+        names.extend(label("pool").or(label("backup")).map(|subject| Named {
+            subject: Some(subject),
+            ..nothing
+        }));
     }
     names
 }
@@ -112,11 +156,15 @@ fn recorded_names(loaded: &Loaded) -> BTreeSet<Named<'_>> {
 async fn unknown_names(api: &Api, names: BTreeSet<Named<'_>>) -> Result<Vec<Remark>> {
     let (mut known, mut remarks) = (Known::default(), Vec::new());
     for named in names {
-        let Some(alert) = catalogue()?.alerts.get(named.alert) else { continue };
+        let Some(alert) = catalogue()?.alerts.get(named.alert) else {
+            continue;
+        };
         match known.warning(api, named, alert).await {
             Ok(warning) => remarks.extend(warning.map(|text| Verdict::Doubtful.because(text))),
             Err(error) => {
-                return Ok(vec![Verdict::NotChecked.because(format!("the names in the settings: {error:#}"))]);
+                return Ok(vec![
+                    Verdict::NotChecked.because(format!("the names in the settings: {error:#}")),
+                ]);
             }
         }
     }
@@ -128,17 +176,40 @@ async fn unknown_names(api: &Api, names: BTreeSet<Named<'_>>) -> Result<Vec<Rema
 fn overtaken(settings: &Settings) -> Result<Vec<Remark>> {
     let (alerts, mut remarks) = (&catalogue()?.alerts, Vec::new());
     for (name, alert) in alerts {
-        let Some((next_name, next)) = alert.followed_by.as_ref().and_then(|next| alerts.get_key_value(next)) else {
+        let Some((next_name, next)) = alert
+            .followed_by
+            .as_ref()
+            .and_then(|next| alerts.get_key_value(next))
+        else {
             continue;
         };
-        let Some((key, number)) = next.threshold.as_ref().and_then(|key| next.numbers.get_key_value(key)) else {
+        let Some((key, number)) = next
+            .threshold
+            .as_ref()
+            .and_then(|key| next.numbers.get_key_value(key))
+        else {
             continue;
         };
         let (cases, next_cases) = (settings.cases(name, alert), settings.cases(next_name, next));
         for case in cases.iter().filter(|case| case.is_on) {
-            let later = next_cases.iter().find(|next| includes(next, case)).filter(|next| next.is_on);
-            let later = later.map(|next| next.values.numbers.get(key).copied().unwrap_or(number.default));
-            if let Some((own, later)) = case.values.numbers.get(key).zip(later).filter(|(own, later)| *own > later) {
+            let later = next_cases
+                .iter()
+                .find(|next| includes(next, case))
+                .filter(|next| next.is_on);
+            let later = later.map(|next| {
+                next.values
+                    .numbers
+                    .get(key)
+                    .copied()
+                    .unwrap_or(number.default)
+            });
+            if let Some((own, later)) = case
+                .values
+                .numbers
+                .get(key)
+                .zip(later)
+                .filter(|(own, later)| *own > later)
+            {
                 remarks.push(Verdict::Doubtful.because(format!(
                     "{name} is at {own} for {}, but {next_name} can still fire from {later} {}. It has a threshold of its own",
                     applies_to(alert, case, cases.len() > 1),
@@ -152,9 +223,13 @@ fn overtaken(settings: &Settings) -> Result<Vec<Remark>> {
 
 /// Whether a case of one alert has what a case of another one names.
 fn includes(case: &Case, other: &Case) -> bool {
-    let has = |scope: &Scope, other: &Scope, is_same: fn(&str, &str) -> bool| match (scope.name(), other.name()) {
+    let has = |scope: &Scope, other: &Scope, is_same: fn(&str, &str) -> bool| match (
+        scope.name(),
+        other.name(),
+    ) {
         (Some(name), Some(other)) => is_same(name, other),
         (name, _) => name.is_none(),
     };
-    has(&case.host, &other.host, names_host) && has(&case.subject, &other.subject, |one, other| one == other)
+    has(&case.host, &other.host, names_host)
+        && has(&case.subject, &other.subject, |one, other| one == other)
 }

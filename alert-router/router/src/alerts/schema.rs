@@ -1,4 +1,5 @@
-//! The JSON Schema of the settings, with which an editor completes and checks them. The catalogue has their keys and limits.
+//! The JSON Schema of the settings, with which an editor completes and checks them. The catalogue
+//! has their keys and limits.
 
 use std::collections::BTreeSet;
 
@@ -16,8 +17,12 @@ use super::setting::Place;
 /// The program was built with a damaged file.
 pub fn schema() -> Result<String> {
     let catalogue = catalogue()?;
-    let settable = catalogue.alerts.iter().filter(|(_, alert)| alert.fixed.is_none());
-    let alerts = settable.map(|(name, alert)| (name.clone(), setting(Place::of_alert(name, alert), alert)));
+    let settable = catalogue
+        .alerts
+        .iter()
+        .filter(|(_, alert)| alert.fixed.is_none());
+    let alerts =
+        settable.map(|(name, alert)| (name.clone(), setting(Place::of_alert(name, alert), alert)));
     let schema = json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "Alert settings of Gjallarhorn",
@@ -38,15 +43,27 @@ pub fn schema() -> Result<String> {
 }
 
 fn files(catalogue: &Catalogue, set: &str) -> Value {
-    let files = catalogue.alerts.values().filter(|alert| alert.set == set).map(|alert| alert.file.as_str());
+    let files = catalogue
+        .alerts
+        .values()
+        .filter(|alert| alert.set == set)
+        .map(|alert| alert.file.as_str());
     let file = json!({"enum": files.chain(["all"]).collect::<BTreeSet<_>>()});
     json!({"description": "Rule files to add", "anyOf": [{"type": ["array", "null"], "items": file}, file]})
 }
 
-/// Keys, `on`, `off`, or the threshold alone. Each word of a schema applies only to values of its own type.
+/// Keys, `on`, `off`, or the threshold alone. Each word of a schema applies only to values of its
+/// own type.
 fn setting(place: Place<'_>, alert: &Alert) -> Value {
-    let number =
-        |key: &str| alert.numbers.get(alert.threshold.as_deref().filter(|_| key == "threshold").unwrap_or(key));
+    let number = |key: &str| {
+        alert.numbers.get(
+            alert
+                .threshold
+                .as_deref()
+                .filter(|_| key == "threshold")
+                .unwrap_or(key),
+        )
+    };
     let value = |key: &str| match number(key) {
         Some(number) => json!({
             "description": number.unit, "type": ["number", "string"], "default": number.default,
@@ -58,8 +75,10 @@ fn setting(place: Place<'_>, alert: &Alert) -> Value {
         None => json!({"$ref": format!("#/definitions/{key}")}),
     };
     let keys = place.keys();
-    let dashed =
-        keys.iter().filter(|key| key.contains('_')).map(|key| (format!("^{}$", key.replace('_', "-")), value(key)));
+    let dashed = keys
+        .iter()
+        .filter(|key| key.contains('_'))
+        .map(|key| (format!("^{}$", key.replace('_', "-")), value(key)));
     let mut schema = json!({
         "type": ["object", "boolean", "string"],
         "additionalProperties": false,

@@ -25,35 +25,63 @@ pub(super) struct Place<'a> {
 
 impl<'a> Place<'a> {
     pub(super) fn of_alert(name: &'a str, alert: &'a Alert) -> Place<'a> {
-        Place { name, alert, takes_hosts: true, takes_subjects: true }
+        Place {
+            name,
+            alert,
+            takes_hosts: true,
+            takes_subjects: true,
+        }
     }
 
     /// The place of the names below `hosts`, `pools` or `backups`.
     pub(super) fn below(self, key: &str) -> Place<'a> {
-        Place { takes_hosts: false, takes_subjects: key == "hosts", ..self }
+        Place {
+            takes_hosts: false,
+            takes_subjects: key == "hosts",
+            ..self
+        }
     }
 
     /// The keys that may stand here.
     pub(super) fn keys(&self) -> Vec<String> {
         let threshold = self.alert.threshold.iter().map(|_| "threshold".to_owned());
-        let hosts = self.alert.host_label.iter().filter(|_| self.takes_hosts).map(|_| "hosts".to_owned());
-        let subjects =
-            self.alert.subject.iter().filter(|_| self.takes_subjects).map(|subject| format!("{}s", subject.kind));
+        let hosts = self
+            .alert
+            .host_label
+            .iter()
+            .filter(|_| self.takes_hosts)
+            .map(|_| "hosts".to_owned());
+        let subjects = self
+            .alert
+            .subject
+            .iter()
+            .filter(|_| self.takes_subjects)
+            .map(|subject| format!("{}s", subject.kind));
         let always = ["for", "severity", "enabled"].map(str::to_owned);
-        threshold.chain(self.alert.numbers.keys().cloned()).chain(always).chain(hosts).chain(subjects).collect()
+        threshold
+            .chain(self.alert.numbers.keys().cloned())
+            .chain(always)
+            .chain(hosts)
+            .chain(subjects)
+            .collect()
     }
 
     /// The key as the catalogue writes it. `threshold` becomes the name of its number.
     fn key(&self, written: &str) -> Result<String, String> {
-        let (key, keys, name) = (written.to_ascii_lowercase().replace('-', "_"), self.keys(), self.name);
+        let (key, keys, name) = (
+            written.to_ascii_lowercase().replace('-', "_"),
+            self.keys(),
+            self.name,
+        );
         let keys = || keys.iter().map(String::as_str);
         match (key.as_str(), &self.alert.threshold) {
             ("threshold", Some(number)) => Ok(number.clone()),
             ("threshold", None) => Err(self.no_threshold()),
             _ if keys().any(|known| known == key) => Ok(key),
-            ("hosts" | "pools" | "backups", _) if self.takes_hosts => {
-                Err(format!("{name} cannot be set for single {key}. Known here: {}.", listed(keys())))
-            }
+            ("hosts" | "pools" | "backups", _) if self.takes_hosts => Err(format!(
+                "{name} cannot be set for single {key}. Known here: {}.",
+                listed(keys())
+            )),
             _ => Err(format!(
                 "unknown key `{}` for {name}. Known here: {}.{}",
                 shown(written),
@@ -64,19 +92,37 @@ impl<'a> Place<'a> {
     }
 
     fn no_threshold(&self) -> String {
-        let numbers =
-            self.alert.numbers.iter().map(|(name, number)| format!("`{name}: {}` ({})", number.default, number.unit));
-        let hint = self.alert.hint.as_ref().map(|hint| format!(" {hint}.")).unwrap_or_default();
+        let numbers = self
+            .alert
+            .numbers
+            .iter()
+            .map(|(name, number)| format!("`{name}: {}` ({})", number.default, number.unit));
+        let hint = self
+            .alert
+            .hint
+            .as_ref()
+            .map(|hint| format!(" {hint}."))
+            .unwrap_or_default();
         match numbers.collect::<Vec<_>>().join(", ") {
             numbers if numbers.is_empty() => format!("{} has no threshold.{hint}", self.name),
-            numbers => format!("{} has no single threshold, but {numbers}.{hint}", self.name),
+            numbers => format!(
+                "{} has no single threshold, but {numbers}.{hint}",
+                self.name
+            ),
         }
     }
 
     fn switch(&self, text: &str) -> Result<bool, String> {
         match (value::switch(text), &self.alert.needed) {
-            (None, _) => Err(format!("`enabled` of {} cannot be `{}`: it is true or false.", self.name, shown(text))),
-            (Some(false), Some(why)) => Err(format!("{} cannot be off: {why}. Give it `severity: info`.", self.name)),
+            (None, _) => Err(format!(
+                "`enabled` of {} cannot be `{}`: it is true or false.",
+                self.name,
+                shown(text)
+            )),
+            (Some(false), Some(why)) => Err(format!(
+                "{} cannot be off: {why}. Give it `severity: info`.",
+                self.name
+            )),
             (Some(is_on), _) => Ok(is_on),
         }
     }
@@ -92,7 +138,10 @@ impl<'a> Place<'a> {
                 } else {
                     format!("`{key}`")
                 };
-                values.numbers.insert(key.to_owned(), value::number(&format!("{what} of {name}"), number, text)?);
+                values.numbers.insert(
+                    key.to_owned(),
+                    value::number(&format!("{what} of {name}"), number, text)?,
+                );
             }
             ("for", _) => values.wait = Some(value::wait(name, text)?),
             ("severity", _) => values.severity = Some(value::severity(name, text)?),
@@ -117,7 +166,11 @@ impl<'de> Visitor<'de> for Place<'_> {
     }
 
     fn visit_unit<E: Error>(self) -> Result<Setting, E> {
-        Err(E::custom(format!("a setting of {} is empty. {}", self.name, self.advice())))
+        Err(E::custom(format!(
+            "a setting of {} is empty. {}",
+            self.name,
+            self.advice()
+        )))
     }
 
     fn visit_bool<E: Error>(self, is_on: bool) -> Result<Setting, E> {
@@ -138,26 +191,45 @@ impl<'de> Visitor<'de> for Place<'_> {
         let key = match value::switch(text) {
             Some(_) => Ok("enabled".to_owned()),
             None if text.starts_with(|first: char| first.is_ascii_digit()) => self.key("threshold"),
-            None => Err(format!("`{}` is no setting of {}. {}", shown(text), self.name, self.advice())),
+            None => Err(format!(
+                "`{}` is no setting of {}. {}",
+                shown(text),
+                self.name,
+                self.advice()
+            )),
         };
-        key.and_then(|key| self.set(&mut setting, &key, text)).map_err(E::custom)?;
+        key.and_then(|key| self.set(&mut setting, &key, text))
+            .map_err(E::custom)?;
         Ok(setting)
     }
 
     fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Setting, M::Error> {
         let (mut setting, mut seen) = (Setting::default(), BTreeSet::new());
-        while let Some(key) = map.next_key_seed(Text(|key: &str| once(&mut seen, &self.key(key)?)))? {
+        while let Some(key) =
+            map.next_key_seed(Text(|key: &str| once(&mut seen, &self.key(key)?)))?
+        {
             let place = self.below(&key);
             match key.as_str() {
-                "hosts" => setting.hosts = map.next_value_seed(Any(Exceptions { kind: "host", place }))?,
+                "hosts" => {
+                    setting.hosts = map.next_value_seed(Any(Exceptions {
+                        kind: "host",
+                        place,
+                    }))?
+                }
                 "pools" | "backups" => {
-                    setting.subjects =
-                        map.next_value_seed(Any(Exceptions { kind: key.trim_end_matches('s'), place }))?;
+                    setting.subjects = map.next_value_seed(Any(Exceptions {
+                        kind: key.trim_end_matches('s'),
+                        place,
+                    }))?;
                 }
                 _ => map.next_value_seed(Text(|text: &str| self.set(&mut setting, &key, text)))?,
             }
         }
-        if setting == Setting::default() { self.visit_unit() } else { Ok(setting) }
+        if setting == Setting::default() {
+            self.visit_unit()
+        } else {
+            Ok(setting)
+        }
     }
 }
 
@@ -175,13 +247,15 @@ impl Exceptions<'_> {
             _ => **other == name,
         };
         match before.keys().find(is_same) {
-            Some(other) => {
-                Err(format!("`{other}` and `{name}` are the same {}. Put its settings in one place.", self.kind))
-            }
+            Some(other) => Err(format!(
+                "`{other}` and `{name}` are the same {}. Put its settings in one place.",
+                self.kind
+            )),
             None if before.len() >= MAX_CASES => Err(too_many(self.place.name)),
-            None if ["threshold", "for", "severity", "enabled"].contains(&text) => {
-                Err(format!("`{name}` belongs below the name of a {}.", self.kind))
-            }
+            None if ["threshold", "for", "severity", "enabled"].contains(&text) => Err(format!(
+                "`{name}` belongs below the name of a {}.",
+                self.kind
+            )),
             None => Ok(name),
         }
     }
@@ -191,7 +265,11 @@ impl<'de> Visitor<'de> for Exceptions<'_> {
     type Value = BTreeMap<String, Setting>;
 
     fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "names with their settings, such as `{}s: {{NAME: off}}`", self.kind)
+        write!(
+            out,
+            "names with their settings, such as `{}s: {{NAME: off}}`",
+            self.kind
+        )
     }
 
     fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Self::Value, M::Error> {

@@ -13,7 +13,8 @@ use super::file::File;
 /// The file with the alert settings.
 pub const SETTINGS: &str = "/etc/gjallarhorn/alerts.yaml";
 
-/// The label that every alert of these rule files has, so that a route of Alertmanager can tell them from those of others.
+/// The label that every alert of these rule files has, so that a route of Alertmanager can tell
+/// them from those of others.
 pub const LABEL: (&str, &str) = ("rules", "gjallarhorn");
 
 /// A rule file for Prometheus.
@@ -37,7 +38,9 @@ pub struct Source {
 /// The settings that belong to a configuration file of the router, or to the usual one.
 #[must_use]
 pub fn beside(configuration: Option<&Path>) -> PathBuf {
-    configuration.unwrap_or(Path::new(SETTINGS)).with_file_name("alerts.yaml")
+    configuration
+        .unwrap_or(Path::new(SETTINGS))
+        .with_file_name("alerts.yaml")
 }
 
 /// The rule files for the settings in this file. Without the file, the defaults apply.
@@ -50,7 +53,11 @@ pub fn rule_files(settings: &Path) -> Result<Vec<RuleFile>> {
 
 /// The name in the folder for a file of a set.
 pub(super) fn file_name(set: &str, file: &str) -> String {
-    if set == "essential" { format!("{file}.yaml") } else { format!("{set}-{file}.yaml") }
+    if set == "essential" {
+        format!("{file}.yaml")
+    } else {
+        format!("{set}-{file}.yaml")
+    }
 }
 
 impl Source {
@@ -63,7 +70,12 @@ impl Source {
             return Source::read(file);
         }
         let other = file.with_extension("yml");
-        ensure!(!other.exists(), "{} is not read: rename it to {}", other.display(), file.display());
+        ensure!(
+            !other.exists(),
+            "{} is not read: rename it to {}",
+            other.display(),
+            file.display()
+        );
         Ok(Source::default())
     }
 
@@ -72,9 +84,14 @@ impl Source {
     /// # Errors
     /// It cannot be read, or is invalid.
     pub fn read(file: &Path) -> Result<Source> {
-        let settings =
-            config::load::<File>(file).map_err(without_path)?.checked().context(file.display().to_string())?;
-        Ok(Source { file: Some(file.to_owned()), settings })
+        let settings = config::load::<File>(file)
+            .map_err(without_path)?
+            .checked()
+            .context(file.display().to_string())?;
+        Ok(Source {
+            file: Some(file.to_owned()),
+            settings,
+        })
     }
 
     /// Reads the text of a file.
@@ -82,8 +99,13 @@ impl Source {
     /// # Errors
     /// It is invalid.
     pub fn parse(text: &str) -> Result<Source> {
-        let settings = config::parse::<File>("alerts.yaml", text).map_err(without_path)?.checked()?;
-        Ok(Source { file: Some("alerts.yaml".into()), settings })
+        let settings = config::parse::<File>("alerts.yaml", text)
+            .map_err(without_path)?
+            .checked()?;
+        Ok(Source {
+            file: Some("alerts.yaml".into()),
+            settings,
+        })
     }
 
     /// The rule files. One that the settings do not change is the plain one with [`LABEL`].
@@ -94,7 +116,10 @@ impl Source {
         let mut files = Vec::new();
         for (set, file, plain) in gjallarhorn_release::rule_files() {
             let text = custom::rule_file(catalogue()?, &self.settings, set, file, plain)?;
-            files.extend(text.map(|text| RuleFile { name: file_name(set, file), text: labelled(&text) }));
+            files.extend(text.map(|text| RuleFile {
+                name: file_name(set, file),
+                text: labelled(&text),
+            }));
         }
         Ok(files)
     }
@@ -117,7 +142,9 @@ fn labelled(text: &str) -> String {
 /// The reader adds the path of the key. Our messages are whole sentences, and name the alert.
 fn without_path(mut error: ConfigError) -> ConfigError {
     if let ConfigError::Wrong { message, .. } = &mut error
-        && let Some((sentence, _)) = message.rsplit_once(" in `").filter(|(start, _)| start.ends_with(['.', '?']))
+        && let Some((sentence, _)) = message
+            .rsplit_once(" in `")
+            .filter(|(start, _)| start.ends_with(['.', '?']))
     {
         message.truncate(sentence.len());
     }

@@ -6,13 +6,22 @@ use proptest::test_runner::{Config, RngSeed};
 use super::*;
 
 fn lines(text: &str) -> String {
-    list::changes(&Source::parse(text).unwrap()).unwrap().lines().skip(1).map(str::trim).collect::<Vec<_>>().join("; ")
+    list::changes(&Source::parse(text).unwrap())
+        .unwrap()
+        .lines()
+        .skip(1)
+        .map(str::trim)
+        .collect::<Vec<_>>()
+        .join("; ")
 }
 
 fn unlabelled(mut files: Vec<RuleFile>) -> Vec<RuleFile> {
     let label = "      rules: gjallarhorn\n";
     for file in &mut files {
-        assert_eq!(file.text.matches(label).count(), file.text.matches("\n  - alert: ").count());
+        assert_eq!(
+            file.text.matches(label).count(),
+            file.text.matches("\n  - alert: ").count()
+        );
         file.text = file.text.replace(label, "");
     }
     files
@@ -22,14 +31,25 @@ fn unlabelled(mut files: Vec<RuleFile>) -> Vec<RuleFile> {
 fn without_settings_the_files_are_the_plain_ones() {
     let example = Source::parse(include_str!("../../../../deploy/debian/alerts.yaml")).unwrap();
     let plain = gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential");
-    let plain: Vec<_> =
-        plain.map(|(_, name, text)| RuleFile { name: format!("{name}.yaml"), text: text.into() }).collect();
+    let plain: Vec<_> = plain
+        .map(|(_, name, text)| RuleFile {
+            name: format!("{name}.yaml"),
+            text: text.into(),
+        })
+        .collect();
     assert!(plain.len() > 10);
     assert!(unlabelled(rule_files("/no/such/alerts.yaml".as_ref()).unwrap()) == plain);
     assert!(unlabelled(example.rule_files().unwrap()) == plain);
-    let more = unlabelled(Source::parse("house: hosts\nalerts: {PiThrottled: on}").unwrap().rule_files().unwrap());
-    let hosts =
-        RuleFile { name: "house-hosts.yaml".into(), text: include_str!("../../../../rules/house/hosts.yaml").into() };
+    let more = unlabelled(
+        Source::parse("house: hosts\nalerts: {PiThrottled: on}")
+            .unwrap()
+            .rule_files()
+            .unwrap(),
+    );
+    let hosts = RuleFile {
+        name: "house-hosts.yaml".into(),
+        text: include_str!("../../../../rules/house/hosts.yaml").into(),
+    };
     assert!(more == [plain, vec![hosts]].concat());
 }
 
@@ -46,40 +66,79 @@ fn the_example_works_without_its_comment_signs() {
 
 #[test]
 fn values_are_read_as_people_type_them() {
-    for typed in ["95", "95%", "'95 %'", "95.0", "95 percent", "{threshold: 95}", "{percent: '95'}", "{Threshold: 95%}"]
-    {
+    for typed in [
+        "95",
+        "95%",
+        "'95 %'",
+        "95.0",
+        "95 percent",
+        "{threshold: 95}",
+        "{percent: '95'}",
+        "{Threshold: 95%}",
+    ] {
         assert_eq!(
-            lines(&format!("alerts:\n  ZfsPoolCapacity:\n    pools:\n      tank: {typed}")),
+            lines(&format!(
+                "alerts:\n  ZfsPoolCapacity:\n    pools:\n      tank: {typed}"
+            )),
             "ZfsPoolCapacity, pool tank: 95 % full; ZfsPoolCapacity, other pools: default"
         );
     }
-    for typed in ["off", "Off", "false", "no", "disabled", "{enabled: no}", "{enabled: false, for: 1h}"] {
-        assert_eq!(lines(&format!("alerts: {{NodeSwapOn: {typed}}}")), "NodeSwapOn, all hosts: off");
+    for typed in [
+        "off",
+        "Off",
+        "false",
+        "no",
+        "disabled",
+        "{enabled: no}",
+        "{enabled: false, for: 1h}",
+    ] {
+        assert_eq!(
+            lines(&format!("alerts: {{NodeSwapOn: {typed}}}")),
+            "NodeSwapOn, all hosts: off"
+        );
     }
     assert_eq!(
-        lines("alerts: {SmartDiskHot: {hard-disk-celsius: 50 °C, for: 0, severity: Critical}, PiHot: on}"),
+        lines(
+            "alerts: {SmartDiskHot: {hard-disk-celsius: 50 °C, for: 0, severity: Critical}, PiHot: on}"
+        ),
         "PiHot, all hosts: on; SmartDiskHot, all hosts: 50 °C for a hard disk, no waiting time, critical"
     );
-    assert!(lines("alerts: {ZfsScrubOverdue: {pools: {1.10: 60d}}}").contains("pool 1.10: 60 days"));
+    assert!(
+        lines("alerts: {ZfsScrubOverdue: {pools: {1.10: 60d}}}").contains("pool 1.10: 60 days")
+    );
 }
 
 /// The chart is tested with the same file.
 #[test]
 fn each_mistake_is_named() {
     let mistakes = include_str!("../../../../rules/tests/settings-mistakes.txt").lines();
-    for (alerts, words) in mistakes.filter(|line| !line.starts_with('#')).map(|line| line.split_once(" => ").unwrap()) {
-        let error = Source::parse(&format!("\nalerts: {{{alerts}}}")).expect_err(alerts).to_string();
+    for (alerts, words) in mistakes
+        .filter(|line| !line.starts_with('#'))
+        .map(|line| line.split_once(" => ").unwrap())
+    {
+        let error = Source::parse(&format!("\nalerts: {{{alerts}}}"))
+            .expect_err(alerts)
+            .to_string();
         assert!(error.contains(words), "{alerts}: {error}");
     }
     for (text, words) in [
-        ("ZfsPoolCapacity: 95", "alerts.yaml:1: ZfsPoolCapacity belongs below a line `alerts:`"),
+        (
+            "ZfsPoolCapacity: 95",
+            "alerts.yaml:1: ZfsPoolCapacity belongs below a line `alerts:`",
+        ),
         ("alert: {}", "Did you mean `alerts`?"),
         ("house: [host]", "Did you mean `hosts`?"),
         ("optional: [PiHot]", "write `PiHot: on`"),
         ("alerts:\n  - PiHot: on", "without dashes"),
         ("alerts:\n  PiHot:\n", "a setting of PiHot is empty"),
-        ("alerts:\n  PiHot: on\n  PiHot: 70", "alerts.yaml:3: key given twice: `PiHot`"),
-        ("alerts:\n  PiHot:\n    for: 1m\n    threshold: 700", "alerts.yaml:4: the threshold of PiHot cannot be `700`"),
+        (
+            "alerts:\n  PiHot: on\n  PiHot: 70",
+            "alerts.yaml:3: key given twice: `PiHot`",
+        ),
+        (
+            "alerts:\n  PiHot:\n    for: 1m\n    threshold: 700",
+            "alerts.yaml:4: the threshold of PiHot cannot be `700`",
+        ),
     ] {
         let error = Source::parse(text).expect_err(text).to_string();
         assert!(error.contains(words), "{text}: {error}");
@@ -90,8 +149,12 @@ fn each_mistake_is_named() {
 fn the_schema_has_the_keys_and_limits_of_each_alert() {
     let schema: serde_json::Value = serde_json::from_str(&schema().unwrap()).unwrap();
     let alerts = &schema["properties"]["alerts"]["properties"];
-    let of_host = &alerts["ZfsPoolCapacity"]["properties"]["hosts"]["additionalProperties"]["properties"];
-    assert_eq!(of_host["pools"]["additionalProperties"]["properties"]["threshold"]["maximum"], 100.0);
+    let of_host =
+        &alerts["ZfsPoolCapacity"]["properties"]["hosts"]["additionalProperties"]["properties"];
+    assert_eq!(
+        of_host["pools"]["additionalProperties"]["properties"]["threshold"]["maximum"],
+        100.0
+    );
     assert!(
         of_host["hosts"].is_null()
             && alerts["PiThrottled"]["properties"]["pools"].is_null()
@@ -102,30 +165,47 @@ fn the_schema_has_the_keys_and_limits_of_each_alert() {
 #[tokio::test]
 async fn a_threshold_above_that_of_the_next_alert_is_pointed_out() {
     let doubts = async |more: &str| {
-        let source =
-            Source::parse(&format!("alerts: {{ZfsPoolCapacity: {{pools: {{tank: 97, usb: 95}}}}, {more}}}")).unwrap();
-        review::doubts(&source, None).await.unwrap().into_iter().map(|remark| remark.text).collect::<String>()
-    };
-    assert!(
-        doubts("")
+        let source = Source::parse(&format!(
+            "alerts: {{ZfsPoolCapacity: {{pools: {{tank: 97, usb: 95}}}}, {more}}}"
+        ))
+        .unwrap();
+        review::doubts(&source, None)
             .await
-            .starts_with("ZfsPoolCapacity is at 97 for pool tank, but ZfsPoolFull can still fire from 95 % full")
-    );
+            .unwrap()
+            .into_iter()
+            .map(|remark| remark.text)
+            .collect::<String>()
+    };
+    assert!(doubts("").await.starts_with(
+        "ZfsPoolCapacity is at 97 for pool tank, but ZfsPoolFull can still fire from 95 % full"
+    ));
     assert_eq!(doubts("ZfsPoolFull: {pools: {tank: 98}}").await, "");
 }
 
 #[test]
 fn only_our_own_files_are_replaced_and_deleted() {
     let place = tempfile::tempdir().unwrap();
-    let (path, file) = (place.path(), |name: &str| RuleFile { name: name.into(), text: "groups: []\n".into() });
+    let (path, file) = (place.path(), |name: &str| RuleFile {
+        name: name.into(),
+        text: "groups: []\n".into(),
+    });
     for name in ["hosts.yaml", "mine.yaml"] {
         fs::write(path.join(name), "mine").unwrap();
     }
     let files = [file("hosts.yaml"), file("house-disks.yaml")];
-    assert!(folder::write(path, &files, false).unwrap_err().to_string().contains("hosts.yaml was not written by this"));
+    assert!(
+        folder::write(path, &files, false)
+            .unwrap_err()
+            .to_string()
+            .contains("hosts.yaml was not written by this")
+    );
     assert_eq!(fs::read_dir(path).unwrap().count(), 2);
     folder::write(path, &files, true).unwrap();
-    assert!(folder::write(path, &files[..1], false).unwrap().contains("0 of 1 rule files written, 1 deleted"));
+    assert!(
+        folder::write(path, &files[..1], false)
+            .unwrap()
+            .contains("0 of 1 rule files written, 1 deleted")
+    );
     assert!(path.join("mine.yaml").exists() && !path.join("house-disks.yaml").exists());
 }
 

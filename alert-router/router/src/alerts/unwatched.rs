@@ -10,7 +10,8 @@ use crate::api::prometheus::query;
 use crate::config::{Partner, PartnerRole};
 use crate::names::{short, without_port};
 
-/// The exporters that answer, and have had the time to read their disks. The chart's pods for backups and the quorum are no hosts.
+/// The exporters that answer, and have had the time to read their disks. The chart's pods for
+/// backups and the quorum are no hosts.
 const HOSTS: &str = "up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-(backup|quorum)\"} == 1 \
     unless on (job, instance) (gjallarhorn_source_blocked_seconds{role=\"host\"} == 0 unless gjallarhorn_source_up)";
 
@@ -30,9 +31,18 @@ const DATA: [(&[&str], &str, Needs); 7] = [
          or node_filesystem_avail_bytes{mountpoint=\"/\"}",
         Needs::HostRole,
     ),
-    (&["HostDiskReadOnly"], "host_root_filesystem_info", Needs::HostRole),
     (
-        &["HostMemoryLow", "HostOutOfMemory", "HostRebootLoop", "HostLinkSlow"],
+        &["HostDiskReadOnly"],
+        "host_root_filesystem_info",
+        Needs::HostRole,
+    ),
+    (
+        &[
+            "HostMemoryLow",
+            "HostOutOfMemory",
+            "HostRebootLoop",
+            "HostLinkSlow",
+        ],
         "host_memory_usable_bytes or node_memory_MemAvailable_bytes",
         Needs::HostRole,
     ),
@@ -48,18 +58,35 @@ const DATA: [(&[&str], &str, Needs); 7] = [
         "rpi_temperature_celsius or node_scrape_collector_success{collector=\"hwmon\"}",
         Needs::NodeExporter,
     ),
-    (&["HostClockNotSynced"], "node_timex_sync_status", Needs::NodeExporter),
-    (&["HostUnitFailed"], "node_systemd_unit_state{state=\"failed\"}", Needs::NodeExporter),
+    (
+        &["HostClockNotSynced"],
+        "node_timex_sync_status",
+        Needs::NodeExporter,
+    ),
+    (
+        &["HostUnitFailed"],
+        "node_systemd_unit_state{state=\"failed\"}",
+        Needs::NodeExporter,
+    ),
 ];
 
 /// One remark for each set of hosts that lack the same data.
 pub(super) async fn remarks(api: &Api, loaded: &Loaded, partner: Option<&Partner>) -> Vec<Remark> {
     let lacking = match lacking(api, loaded, partner).await {
         Ok(lacking) => lacking,
-        Err(why) => return vec![Verdict::NotChecked.because(format!("which hosts have data for their alerts: {why}"))],
+        Err(why) => {
+            return vec![
+                Verdict::NotChecked
+                    .because(format!("which hosts have data for their alerts: {why}")),
+            ];
+        }
     };
     let remark = |((needs, hosts), alerts): ((Needs, Vec<String>), Vec<&str>)| {
-        let what = format!("no data from {} for {}", listed(hosts.iter().map(String::as_str)), alerts.join(", "));
+        let what = format!(
+            "no data from {} for {}",
+            listed(hosts.iter().map(String::as_str)),
+            alerts.join(", ")
+        );
         let advice = match needs {
             Needs::HostRole => "Upgrade the exporter there, and run it with the role `host`",
             Needs::NodeExporter => {
@@ -83,7 +110,11 @@ async fn lacking(
         }
         let mut with_data = hosts_with(api, data).await?;
         if needs == Needs::NodeExporter {
-            with_data.extend(all.iter().filter(|host| scrapes_itself(host, partner)).cloned());
+            with_data.extend(
+                all.iter()
+                    .filter(|host| scrapes_itself(host, partner))
+                    .cloned(),
+            );
         }
         for alert in alerts.iter().filter(|alert| loaded.has(alert)) {
             let is_on = |host: &&String| !loaded.is_off(alert, host);
@@ -96,16 +127,22 @@ async fn lacking(
     Ok(lacking)
 }
 
-/// Each machine of a pair scrapes its own node_exporter, which the other one cannot reach. `check` on that machine judges it.
+/// Each machine of a pair scrapes its own node_exporter, which the other one cannot reach. `check`
+/// on that machine judges it.
 fn scrapes_itself(host: &str, partner: Option<&Partner>) -> bool {
     let of_pair = partner.filter(|partner| partner.role != PartnerRole::Witness);
     of_pair.is_some_and(|partner| short(&partner.policy().name).eq_ignore_ascii_case(short(host)))
 }
 
-/// The hosts that have these series. The rules know the host of a node_exporter whose `instance` is an address.
+/// The hosts that have these series. The rules know the host of a node_exporter whose `instance` is
+/// an address.
 async fn hosts_with(api: &Api, series: &str) -> Result<BTreeSet<String>, String> {
-    let text = format!("group by (instance) ({series}) or gjallarhorn:term:machines and on (job, instance) ({series})");
+    let text = format!(
+        "group by (instance) ({series}) or gjallarhorn:term:machines and on (job, instance) ({series})"
+    );
     let found = query(api, &text).await?;
-    let names = found.iter().filter_map(|one| one.metric.get("alert_key").or(one.metric.get("instance")));
+    let names = found
+        .iter()
+        .filter_map(|one| one.metric.get("alert_key").or(one.metric.get("instance")));
     Ok(names.map(|name| without_port(name).to_owned()).collect())
 }

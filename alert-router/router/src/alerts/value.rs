@@ -13,7 +13,8 @@ use super::names::{shown, suggestion};
 /// The longest name of a host, pool or backup, in bytes.
 const MAX_NAME: usize = 253;
 
-/// Reads a key or a single value as text, and converts it. An error made here gets the line of that text.
+/// Reads a key or a single value as text, and converts it. An error made here gets the line of that
+/// text.
 pub(super) struct Text<F>(pub(super) F);
 
 impl<'de, T, F: FnOnce(&str) -> Result<T, String>> DeserializeSeed<'de> for Text<F> {
@@ -50,9 +51,12 @@ impl<'de, V: Visitor<'de>> DeserializeSeed<'de> for Any<V> {
 /// Refuses a key that was seen before.
 pub(super) fn once(seen: &mut BTreeSet<String>, key: &str) -> Result<String, String> {
     let is_new = seen.insert(key.to_owned());
-    is_new
-        .then(|| key.to_owned())
-        .ok_or_else(|| format!("`{}` is given twice. Put its settings in one place.", shown(key)))
+    is_new.then(|| key.to_owned()).ok_or_else(|| {
+        format!(
+            "`{}` is given twice. Put its settings in one place.",
+            shown(key)
+        )
+    })
 }
 
 /// `on` or `off`, in any of the usual words.
@@ -66,10 +70,23 @@ pub(super) fn switch(text: &str) -> Option<bool> {
 
 /// A number with or without its unit. `what` names it.
 pub(super) fn number(what: &str, number: &Number, text: &str) -> Result<f64, String> {
-    let Number { default, min, max, whole, unit, suffixes } = number;
+    let Number {
+        default,
+        min,
+        max,
+        whole,
+        unit,
+        suffixes,
+    } = number;
     let lower = text.to_lowercase();
-    let digits = suffixes.iter().find_map(|suffix| lower.strip_suffix(suffix)).unwrap_or(&lower).trim_end();
-    let is_plain = digits.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    let digits = suffixes
+        .iter()
+        .find_map(|suffix| lower.strip_suffix(suffix))
+        .unwrap_or(&lower)
+        .trim_end();
+    let is_plain = digits
+        .bytes()
+        .all(|byte| byte.is_ascii_digit() || byte == b'.');
     let value = digits.parse::<f64>().ok().filter(|_| is_plain);
     value.filter(|value| (*min..=*max).contains(value) && (!whole || value.fract() == 0.0)).ok_or_else(|| {
         let percent = value.map(|value| (value * 100.0).round()).filter(|percent| (*min..=*max).contains(percent));
@@ -96,12 +113,20 @@ pub(super) fn wait(alert: &str, text: &str) -> Result<u64, String> {
 
 /// A severity.
 pub(super) fn severity(alert: &str, text: &str) -> Result<String, String> {
-    let found = SEVERITIES.into_iter().find(|severity| severity.eq_ignore_ascii_case(text));
+    let found = SEVERITIES
+        .into_iter()
+        .find(|severity| severity.eq_ignore_ascii_case(text));
     found.map(str::to_owned).ok_or_else(|| {
         let is_off = switch(text) == Some(false) || text == "none";
-        let hint =
-            if is_off { " To switch it off, write `enabled: false`.".into() } else { suggestion(text, SEVERITIES) };
-        format!("`severity` of {alert} cannot be `{}`: it is critical, warning or info.{hint}", shown(text))
+        let hint = if is_off {
+            " To switch it off, write `enabled: false`.".into()
+        } else {
+            suggestion(text, SEVERITIES)
+        };
+        format!(
+            "`severity` of {alert} cannot be `{}`: it is critical, warning or info.{hint}",
+            shown(text)
+        )
     })
 }
 
@@ -109,7 +134,11 @@ pub(super) fn severity(alert: &str, text: &str) -> Result<String, String> {
 pub(super) fn name(kind: &str, text: &str) -> Result<String, String> {
     let is_allowed = |letter: char| match kind {
         "host" => letter.is_ascii_alphanumeric() || "._:[]-".contains(letter),
-        _ => letter.is_alphanumeric() || letter == ' ' || (letter.is_ascii_punctuation() && !"*?|,".contains(letter)),
+        _ => {
+            letter.is_alphanumeric()
+                || letter == ' '
+                || (letter.is_ascii_punctuation() && !"*?|,".contains(letter))
+        }
     };
     if text.is_empty() || text.len() > MAX_NAME || !text.chars().all(is_allowed) {
         return Err(format!(

@@ -1,4 +1,5 @@
-//! The clients of Prometheus and Alertmanager. [`Api`] is one such server, with the password and the certificate that it needs.
+//! The clients of Prometheus and Alertmanager. [`Api`] is one such server, with the password and
+//! the certificate that it needs.
 //!
 //! These servers belong to the cluster, so they are never asked through a proxy.
 
@@ -47,17 +48,32 @@ pub struct Api {
 }
 
 impl Api {
-    /// The server at `url`, which may have a path. Of `limits`, the deadline and the size of a response are used.
+    /// The server at `url`, which may have a path. Of `limits`, the deadline and the size of a
+    /// response are used.
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub fn new(url: &str, access: &Access, credentials: &Credentials, limits: Settings) -> Result<Api, Error> {
+    pub fn new(
+        url: &str,
+        access: &Access,
+        credentials: &Credentials,
+        limits: Settings,
+    ) -> Result<Api, Error> {
         Request::new(Method::GET, url)?;
         let extra_roots = credentials.certificate(access.extra_root_file.as_deref());
         // Most servers in a home network have no TLS, also those with a password.
-        let client = Client::new(Settings { plain_anywhere: true, extra_roots, ..limits })?;
+        let client = Client::new(Settings {
+            plain_anywhere: true,
+            extra_roots,
+            ..limits
+        })?;
         let url = url.trim_end_matches('/').to_owned();
-        Ok(Api { client, url, access: access.clone(), secrets: credentials.secrets.clone() })
+        Ok(Api {
+            client,
+            url,
+            access: access.clone(),
+            secrets: credentials.secrets.clone(),
+        })
     }
 
     /// Its URL, without a slash at the end.
@@ -79,7 +95,13 @@ impl Api {
     /// # Errors
     /// No response arrives.
     pub async fn post(&self, path: &str, json: String) -> Result<Response, Error> {
-        self.client.send(self.request(Method::POST, path)?.header("content-type", "application/json")?.body(json)).await
+        self.client
+            .send(
+                self.request(Method::POST, path)?
+                    .header("content-type", "application/json")?
+                    .body(json),
+            )
+            .await
     }
 
     /// Deletes what is at a path.
@@ -104,7 +126,11 @@ impl Api {
             return Some(format!("Bearer {}", self.secrets.get(file)?.reveal()));
         }
         let basic = self.access.basic_auth.as_ref()?;
-        let pair = format!("{}:{}", basic.username, self.secrets.get(&basic.password_file)?.reveal());
+        let pair = format!(
+            "{}:{}",
+            basic.username,
+            self.secrets.get(&basic.password_file)?.reveal()
+        );
         Some(format!("Basic {}", BASE64_STANDARD.encode(pair)))
     }
 }

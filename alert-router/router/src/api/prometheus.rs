@@ -27,7 +27,8 @@ pub struct Range {
 }
 
 impl Range {
-    /// The value at `start` and after each of `steps` steps of `step` seconds; `None` where there is no finite one.
+    /// The value at `start` and after each of `steps` steps of `step` seconds; `None` where there
+    /// is no finite one.
     #[must_use]
     pub fn at_steps(&self, start: i64, step: i64, steps: i64) -> Vec<Option<f64>> {
         let mut values = vec![None; usize::try_from(steps + 1).unwrap_or(0)];
@@ -63,15 +64,38 @@ pub async fn query(server: &Api, query: &str) -> Result<Vec<Series>, String> {
 ///
 /// # Errors
 /// Why there are none, in a few words.
-pub async fn range(server: &Api, query: &str, start: i64, step: i64, steps: i64) -> Result<Vec<Range>, String> {
+pub async fn range(
+    server: &Api,
+    query: &str,
+    start: i64,
+    step: i64,
+    steps: i64,
+) -> Result<Vec<Range>, String> {
     let [start, end, step] = [start, start + step * steps, step].map(|seconds| seconds.to_string());
-    ask(server, "query_range", &[("query", query), ("start", &start), ("end", &end), ("step", &step)]).await
+    ask(
+        server,
+        "query_range",
+        &[
+            ("query", query),
+            ("start", &start),
+            ("end", &end),
+            ("step", &step),
+        ],
+    )
+    .await
 }
 
-async fn ask<T: DeserializeOwned>(server: &Api, path: &str, keys: &[(&str, &str)]) -> Result<Vec<T>, String> {
+async fn ask<T: DeserializeOwned>(
+    server: &Api,
+    path: &str,
+    keys: &[(&str, &str)],
+) -> Result<Vec<T>, String> {
     let word = |error: Error| error.kind.word().replace('_', " ");
     let query = Serializer::new(String::new()).extend_pairs(keys).finish();
-    let response = server.get(&format!("/api/v1/{path}?{query}")).await.map_err(word)?;
+    let response = server
+        .get(&format!("/api/v1/{path}?{query}"))
+        .await
+        .map_err(word)?;
     match response.status {
         200 => {}
         status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),
@@ -85,6 +109,7 @@ async fn ask<T: DeserializeOwned>(server: &Api, path: &str, keys: &[(&str, &str)
 /// # Errors
 /// It is not such a body.
 pub fn read<T: DeserializeOwned>(body: &[u8]) -> Result<Vec<T>, String> {
-    let response: Response<T> = serde_json::from_slice(body).map_err(|_| "not its API".to_owned())?;
+    let response: Response<T> =
+        serde_json::from_slice(body).map_err(|_| "not its API".to_owned())?;
     Ok(response.data.result)
 }

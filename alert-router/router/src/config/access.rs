@@ -32,6 +32,9 @@ pub struct Access {
 impl Access {
     /// The files with secrets.
     pub(crate) fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
-        self.basic_auth.iter().map(|basic| &basic.password_file).chain(&self.bearer_token_file)
+        self.basic_auth
+            .iter()
+            .map(|basic| &basic.password_file)
+            .chain(&self.bearer_token_file)
     }
 }

@@ -1,8 +1,8 @@
 //! Changes the text of a configuration file for `setup`, and keeps what a person wrote.
 //!
-//! The text is changed in whole sections (top-level keys). A section that is missing is appended. One that still has the text
-//! that [`section`] writes is replaced or removed. Any other was edited by a person, so it stays, and the caller shows the
-//! person what to write there.
+//! The text is changed in whole sections (top-level keys). A section that is missing is appended.
+//! One that still has the text that [`section`] writes is replaced or removed. Any other was edited
+//! by a person, so it stays, and the caller shows the person what to write there.
 
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::yaml;
@@ -13,9 +13,20 @@ use crate::targets::setup::scalar;
 
 /// The sections that can be changed, in the order in which they are appended.
 fn sections() -> impl Iterator<Item = &'static str> {
-    let servers = ["prometheus", "alertmanagers", "alertmanager_access", "partner"];
-    let before = ["listen", "external_url", "login"].into_iter().chain(servers).chain(["state_dir", "endpoint"]);
-    before.chain(Config::KINDS.iter().copied()).chain(["heartbeat"]).chain(SHARED)
+    let servers = [
+        "prometheus",
+        "alertmanagers",
+        "alertmanager_access",
+        "partner",
+    ];
+    let before = ["listen", "external_url", "login"]
+        .into_iter()
+        .chain(servers)
+        .chain(["state_dir", "endpoint"]);
+    before
+        .chain(Config::KINDS.iter().copied())
+        .chain(["heartbeat"])
+        .chain(SHARED)
 }
 
 /// The sections of which `setup` writes one key, and a person the others.
@@ -42,7 +53,10 @@ pub struct Left {
 /// Changes `text`, which contains the configuration `old`, so that it contains `new`.
 #[must_use]
 pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
-    let mut edited = Edited { text: text.to_owned(), left: Vec::new() };
+    let mut edited = Edited {
+        text: text.to_owned(),
+        left: Vec::new(),
+    };
     let mut reached = old.clone();
     for name in sections() {
         let (before, wanted) = (section(old, name), section(new, name));
@@ -50,17 +64,21 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
             continue;
         }
         let text = &edited.text;
-        let place = yaml::section(text, name).or_else(|| yaml::section(text, deprecated::old_name(name)?));
+        let place =
+            yaml::section(text, name).or_else(|| yaml::section(text, deprecated::old_name(name)?));
         let changed = match place.clone() {
             None => yaml::with_keys(text, &[], &wanted),
-            Some(_) if SHARED.contains(&name) && before.is_empty() => {
-                wanted.split_once('\n').and_then(|(_, key)| yaml::with_keys(text, &[name], key))
+            Some(_) if SHARED.contains(&name) && before.is_empty() => wanted
+                .split_once('\n')
+                .and_then(|(_, key)| yaml::with_keys(text, &[name], key)),
+            Some(place) => {
+                is_own(&text[place.clone()], &before).then(|| yaml::put(text, place, &wanted))
             }
-            Some(place) => is_own(&text[place.clone()], &before).then(|| yaml::put(text, place, &wanted)),
         };
         copy(new, &mut reached, name);
         // The last word has the parser: unusual YAML is left to the person.
-        match changed.filter(|text| parse::<Config>("", text).is_ok_and(|config| config == reached)) {
+        match changed.filter(|text| parse::<Config>("", text).is_ok_and(|config| config == reached))
+        {
             Some(text) => edited.text = text,
             None => {
                 copy(old, &mut reached, name);
@@ -77,7 +95,8 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
 pub fn without_own_sections(text: &str, old: &Config) -> Config {
     let mut config = old.clone();
     for name in sections() {
-        if yaml::section(text, name).is_some_and(|place| is_own(&text[place], &section(old, name))) {
+        if yaml::section(text, name).is_some_and(|place| is_own(&text[place], &section(old, name)))
+        {
             copy(&Config::default(), &mut config, name);
         }
     }
@@ -110,25 +129,49 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
     }
 }
 
-/// The text of a section with the keys that `setup` knows; empty if everything in it is the default.
+/// The text of a section with the keys that `setup` knows; empty if everything in it is the
+/// default.
 fn section(config: &Config, name: &str) -> String {
     let defaults = Config::default();
     match name {
-        "listen" if config.listen != defaults.listen => format!("listen: [{}]\n", list(&config.listen)),
+        "listen" if config.listen != defaults.listen => {
+            format!("listen: [{}]\n", list(&config.listen))
+        }
         "external_url" => url(name, config.external_url.as_ref()),
-        "login" => config.login.map(|login| format!("login: {login}\n")).unwrap_or_default(),
+        "login" => config
+            .login
+            .map(|login| format!("login: {login}\n"))
+            .unwrap_or_default(),
         "prometheus" => url(name, config.prometheus.as_ref()),
         "alertmanagers" if !config.alertmanagers.is_empty() => {
             format!("alertmanagers: [{}]\n", list(&config.alertmanagers))
         }
-        "alertmanager_access" => config.alertmanager_access.basic_auth.as_ref().map_or_else(String::new, |user| {
-            let (username, file) = (scalar(&user.username), scalar(&user.password_file.to_string()));
-            format!("{name}:\n  basic_auth: {{username: {username}, password_file: {file}}}\n")
-        }),
-        "timing" => {
-            config.timing.watchdog_after.map(|span| format!("timing:\n  watchdog_after: {span}\n")).unwrap_or_default()
+        "alertmanager_access" => {
+            config
+                .alertmanager_access
+                .basic_auth
+                .as_ref()
+                .map_or_else(String::new, |user| {
+                    let (username, file) = (
+                        scalar(&user.username),
+                        scalar(&user.password_file.to_string()),
+                    );
+                    format!(
+                        "{name}:\n  basic_auth: {{username: {username}, password_file: {file}}}\n"
+                    )
+                })
         }
-        "senders" if config.senders.get(DEFAULT_SENDER).is_some_and(|sender| sender.expect_rules) => {
+        "timing" => config
+            .timing
+            .watchdog_after
+            .map(|span| format!("timing:\n  watchdog_after: {span}\n"))
+            .unwrap_or_default(),
+        "senders"
+            if config
+                .senders
+                .get(DEFAULT_SENDER)
+                .is_some_and(|sender| sender.expect_rules) =>
+        {
             format!("senders:\n  {DEFAULT_SENDER}: {{expect_rules: true}}\n")
         }
         "partner" => config.partner.as_ref().map_or_else(String::new, |partner| {
@@ -139,24 +182,44 @@ fn section(config: &Config, name: &str) -> String {
             )
         }),
         "state_dir" if config.state_dir != defaults.state_dir => {
-            format!("state_dir: {}\n", scalar(&config.state_dir.display().to_string()))
+            format!(
+                "state_dir: {}\n",
+                scalar(&config.state_dir.display().to_string())
+            )
         }
         "endpoint" if config.endpoint != defaults.endpoint => {
-            format!("endpoint:\n  bearer_token_files: [{}]\n", list(&config.endpoint.bearer_token_files))
+            format!(
+                "endpoint:\n  bearer_token_files: [{}]\n",
+                list(&config.endpoint.bearer_token_files)
+            )
         }
-        "heartbeat" => config.heartbeat.as_ref().map_or_else(String::new, |heartbeat| {
-            format!("heartbeat:\n  url_file: {}\n", scalar(&heartbeat.url_file.to_string()))
-        }),
-        _ => config.kind_text(name).map(|text| format!("{name}:\n{text}")).unwrap_or_default(),
+        "heartbeat" => config
+            .heartbeat
+            .as_ref()
+            .map_or_else(String::new, |heartbeat| {
+                format!(
+                    "heartbeat:\n  url_file: {}\n",
+                    scalar(&heartbeat.url_file.to_string())
+                )
+            }),
+        _ => config
+            .kind_text(name)
+            .map(|text| format!("{name}:\n{text}"))
+            .unwrap_or_default(),
     }
 }
 
 fn url(name: &str, url: Option<&String>) -> String {
-    url.map(|url| format!("{name}: {}\n", scalar(url))).unwrap_or_default()
+    url.map(|url| format!("{name}: {}\n", scalar(url)))
+        .unwrap_or_default()
 }
 
 fn list<T: ToString>(values: &[T]) -> String {
-    values.iter().map(|value| scalar(&value.to_string())).collect::<Vec<_>>().join(", ")
+    values
+        .iter()
+        .map(|value| scalar(&value.to_string()))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 #[cfg(test)]
@@ -201,10 +264,27 @@ mod tests {
         let text = format!("# mine\npreview: true # yes\n\n{OWN}\n# the end");
         let (old, new) = with_token(&text);
         let edited = edit(&text, &old, &new);
-        assert_eq!(edited.text, format!("{text}\nendpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n"));
-        assert_eq!(edit(&edited.text, &new, &new).text, edited.text, "a second time changes nothing");
-        let undone = edit(&edited.text, &new, &without_own_sections(&edited.text, &new));
-        assert_eq!((undone.text, undone.left), ("# mine\npreview: true # yes\n\n\n# the end\n".to_owned(), vec![]));
+        assert_eq!(
+            edited.text,
+            format!("{text}\nendpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n")
+        );
+        assert_eq!(
+            edit(&edited.text, &new, &new).text,
+            edited.text,
+            "a second time changes nothing"
+        );
+        let undone = edit(
+            &edited.text,
+            &new,
+            &without_own_sections(&edited.text, &new),
+        );
+        assert_eq!(
+            (undone.text, undone.left),
+            (
+                "# mine\npreview: true # yes\n\n\n# the end\n".to_owned(),
+                vec![]
+            )
+        );
     }
 
     #[test]
@@ -219,8 +299,15 @@ mod tests {
             let edited = edit(text, &old, &new);
             assert_eq!(edited.text, text);
             assert_eq!(edited.left.len(), 1, "{text}");
-            assert_eq!(edited.left[0].wanted, "endpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n");
-            assert_eq!(edited.left[0].line, (!text.starts_with('{')).then_some(1), "{text}");
+            assert_eq!(
+                edited.left[0].wanted,
+                "endpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n"
+            );
+            assert_eq!(
+                edited.left[0].line,
+                (!text.starts_with('{')).then_some(1),
+                "{text}"
+            );
         }
     }
 
@@ -228,7 +315,10 @@ mod tests {
     fn the_time_of_the_watchdog_is_added_to_a_persons_timing() {
         for (text, wanted) in [
             ("", "timing:\n  watchdog_after: 5m\n"),
-            ("timing: {quiet_hours: off} # mine\n", "timing: {watchdog_after: 5m, quiet_hours: off} # mine\n"),
+            (
+                "timing: {quiet_hours: off} # mine\n",
+                "timing: {watchdog_after: 5m, quiet_hours: off} # mine\n",
+            ),
             ("timing: {}\n", "timing: {watchdog_after: 5m, }\n"),
             (
                 "timing: # {mine}\r\n\r\n # why\r\n    settle: 0s\r\n",
@@ -237,7 +327,13 @@ mod tests {
         ] {
             let (old, mut new) = (read(text), read(text));
             new.timing.watchdog_after = read("timing: {watchdog_after: 5m}").timing.watchdog_after;
-            assert_eq!(edit(text, &old, &new), Edited { text: wanted.into(), left: Vec::new() });
+            assert_eq!(
+                edit(text, &old, &new),
+                Edited {
+                    text: wanted.into(),
+                    left: Vec::new()
+                }
+            );
         }
     }
 
@@ -246,8 +342,13 @@ mod tests {
         let text = format!("{OWN}preview: false\n");
         let old = read(&text);
         let mut new = old.clone();
-        new.discord.values_mut().for_each(|one| one.webhook_url_file = SecretFile::new("/other"));
+        new.discord
+            .values_mut()
+            .for_each(|one| one.webhook_url_file = SecretFile::new("/other"));
         let edited = edit(&text, &old, &new);
-        assert_eq!(edited.text, text.replace("/etc/gjallarhorn/discord-url", "/other"));
+        assert_eq!(
+            edited.text,
+            text.replace("/etc/gjallarhorn/discord-url", "/other")
+        );
     }
 }

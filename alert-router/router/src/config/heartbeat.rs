@@ -30,7 +30,12 @@ impl Heartbeat {
     /// A heartbeat every minute.
     #[must_use]
     pub fn new(url_file: SecretFile) -> Heartbeat {
-        Heartbeat { url_file, every: heartbeat_every(), allow_http: false, extra_root_file: None }
+        Heartbeat {
+            url_file,
+            every: heartbeat_every(),
+            allow_http: false,
+            extra_root_file: None,
+        }
     }
 }
 

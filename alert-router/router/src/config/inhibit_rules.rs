@@ -1,5 +1,5 @@
-//! Which alerts explain which others, in Alertmanager's format: the rules that are shipped with the alerts, or those of the
-//! configuration file.
+//! Which alerts explain which others, in Alertmanager's format: the rules that are shipped with the
+//! alerts, or those of the configuration file.
 
 use gjallarhorn_engine::{InhibitRule, Matcher, MatcherError};
 use gjallarhorn_service::config::parse;
@@ -42,11 +42,23 @@ struct WrittenRule {
 impl From<WrittenRule> for Rule {
     fn from(rule: WrittenRule) -> Rule {
         let all = |new: Matchers, old: Matchers, patterns: Patterns| {
-            new.0.into_iter().chain(old.0).chain(patterns.texts()).collect()
+            new.0
+                .into_iter()
+                .chain(old.0)
+                .chain(patterns.texts())
+                .collect()
         };
         Rule {
-            source_matchers: all(rule.source_matchers, rule.source_match, rule.source_match_re),
-            target_matchers: all(rule.target_matchers, rule.target_match, rule.target_match_re),
+            source_matchers: all(
+                rule.source_matchers,
+                rule.source_match,
+                rule.source_match_re,
+            ),
+            target_matchers: all(
+                rule.target_matchers,
+                rule.target_match,
+                rule.target_match_re,
+            ),
             equal: rule.equal,
         }
     }
@@ -71,18 +83,32 @@ pub fn inhibit_rules(configured: Option<&[Rule]>) -> Result<Vec<InhibitRule>, Ma
 
 /// The shipped rules. A test reads them, so they are never refused here.
 fn shipped() -> Vec<Rule> {
-    parse::<Shipped>("inhibitions.yaml", SHIPPED).map(|file| file.inhibit_rules).unwrap_or_default()
+    parse::<Shipped>("inhibitions.yaml", SHIPPED)
+        .map(|file| file.inhibit_rules)
+        .unwrap_or_default()
 }
 
 impl Rule {
     /// Its matchers, each with the name of its key.
     pub(super) fn matchers(&self) -> impl Iterator<Item = (&'static str, &String)> {
-        let sources = self.source_matchers.iter().map(|text| ("source_matchers", text));
-        sources.chain(self.target_matchers.iter().map(|text| ("target_matchers", text)))
+        let sources = self
+            .source_matchers
+            .iter()
+            .map(|text| ("source_matchers", text));
+        sources.chain(
+            self.target_matchers
+                .iter()
+                .map(|text| ("target_matchers", text)),
+        )
     }
 
     fn compile(&self) -> Result<InhibitRule, MatcherError> {
-        let compile = |texts: &[String]| texts.iter().map(|text| Matcher::parse(text)).collect::<Result<_, _>>();
+        let compile = |texts: &[String]| {
+            texts
+                .iter()
+                .map(|text| Matcher::parse(text))
+                .collect::<Result<_, _>>()
+        };
         Ok(InhibitRule {
             source_matchers: compile(&self.source_matchers)?,
             target_matchers: compile(&self.target_matchers)?,

@@ -18,12 +18,17 @@ pub(super) struct Patterns(std::collections::BTreeMap<String, String>);
 
 impl Patterns {
     pub(super) fn texts(&self) -> impl Iterator<Item = String> {
-        self.0.iter().map(|(name, pattern)| matcher(name, "=~", pattern))
+        self.0
+            .iter()
+            .map(|(name, pattern)| matcher(name, "=~", pattern))
     }
 }
 
 fn matcher(name: &str, operator: &str, value: &str) -> String {
-    format!("{name}{operator}\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\""))
+    format!(
+        "{name}{operator}\"{}\"",
+        value.replace('\\', "\\\\").replace('"', "\\\"")
+    )
 }
 
 impl<'de> Deserialize<'de> for Matchers {
@@ -45,8 +50,16 @@ impl<'de> Visitor<'de> for Matchers {
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Matchers, E> {
         let text = text.trim();
-        let text = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(text);
-        split(text).into_iter().map(requoted).collect::<Result<_, _>>().map(Matchers).map_err(E::custom)
+        let text = text
+            .strip_prefix('{')
+            .and_then(|rest| rest.strip_suffix('}'))
+            .unwrap_or(text);
+        split(text)
+            .into_iter()
+            .map(requoted)
+            .collect::<Result<_, _>>()
+            .map(Matchers)
+            .map_err(E::custom)
     }
 
     fn visit_seq<A: SeqAccess<'de>>(mut self, mut items: A) -> Result<Matchers, A::Error> {
@@ -74,7 +87,8 @@ impl<'de> Visitor<'de> for Matchers {
     }
 }
 
-/// The matchers between the commas. A comma in quotes or before something that is no matcher belongs to a value.
+/// The matchers between the commas. A comma in quotes or before something that is no matcher
+/// belongs to a value.
 fn split(text: &str) -> Vec<&str> {
     let (mut is_quoted, mut is_escaped) = (false, false);
     let parts = text.split(|letter| {
@@ -82,19 +96,34 @@ fn split(text: &str) -> Vec<&str> {
         is_escaped = letter == '\\' && !is_escaped;
         letter == ',' && !is_quoted
     });
-    let parts: Vec<&str> = parts.map(str::trim).filter(|part| !part.is_empty()).collect();
-    if !parts.is_empty() && parts.iter().all(|part| Matcher::parse(part).is_ok()) { parts } else { vec![text] }
+    let parts: Vec<&str> = parts
+        .map(str::trim)
+        .filter(|part| !part.is_empty())
+        .collect();
+    if !parts.is_empty() && parts.iter().all(|part| Matcher::parse(part).is_ok()) {
+        parts
+    } else {
+        vec![text]
+    }
 }
 
 /// The engine would take single quotes, or the second `=` of `==`, for a part of the value.
 fn requoted(text: &str) -> Result<String, String> {
-    let Some(at) = text.find(['=', '!']) else { return Ok(text.to_owned()) };
+    let Some(at) = text.find(['=', '!']) else {
+        return Ok(text.to_owned());
+    };
     let (name, rest) = text.split_at(at);
     let value = rest.trim_start_matches(['=', '!', '~']);
     let (operator, value) = (rest.strip_suffix(value).unwrap_or_default(), value.trim());
     let operator = if operator == "==" { "=" } else { operator };
-    match value.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')) {
-        _ if name.ends_with('~') => Err(format!("`~=` is no operator; write `{}`", text.replacen("~=", "=~", 1))),
+    match value
+        .strip_prefix('\'')
+        .and_then(|rest| rest.strip_suffix('\''))
+    {
+        _ if name.ends_with('~') => Err(format!(
+            "`~=` is no operator; write `{}`",
+            text.replacen("~=", "=~", 1)
+        )),
         _ if value.starts_with(['“', '„', '‘']) => {
             Err("a matcher has no typographic quotes, replace them by `\"`".to_owned())
         }

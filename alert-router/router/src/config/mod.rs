@@ -1,8 +1,8 @@
 //! The configuration file.
 //!
-//! The structs in `sections.rs` have one field for each key, and those of the targets are in [`crate::targets`]. [`policy`]
-//! converts them for the engine, [`check`] finds mistakes that their types cannot exclude, such as a route to a target that
-//! does not exist.
+//! The structs in `sections.rs` have one field for each key, and those of the targets are in
+//! [`crate::targets`]. [`policy`] converts them for the engine, [`check`] finds mistakes that their
+//! types cannot exclude, such as a route to a target that does not exist.
 
 mod access;
 pub(crate) mod deprecated;
@@ -19,7 +19,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gjallarhorn_client::{Method, Request};
-use gjallarhorn_engine::{Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone};
+use gjallarhorn_engine::{
+    Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone,
+};
 
 use crate::names::PREVIEW;
 pub use crate::names::is_name;
@@ -46,10 +48,28 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     listen(config, allow_unauthenticated, &mut wrong);
     names(config, &mut wrong);
     servers(config, &mut wrong);
-    wrong.extend(config.partner.iter().flat_map(|partner| partner.errors(&config.listen)).map(Complaint));
-    wrong.extend(config.sections().into_iter().flat_map(|section| section.errors()).map(Complaint));
+    wrong.extend(
+        config
+            .partner
+            .iter()
+            .flat_map(|partner| partner.errors(&config.listen))
+            .map(Complaint),
+    );
+    wrong.extend(
+        config
+            .sections()
+            .into_iter()
+            .flat_map(|section| section.errors())
+            .map(Complaint),
+    );
     let known: BTreeSet<&str> = target_names(config).collect();
-    wrong.extend(config.routes.errors("routes", &known).into_iter().map(Complaint));
+    wrong.extend(
+        config
+            .routes
+            .errors("routes", &known)
+            .into_iter()
+            .map(Complaint),
+    );
     if config.routes.drop && config.routes.routes.is_empty() {
         say(
             &mut wrong,
@@ -57,7 +77,10 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
         );
     }
     if !config.routes.conditions.is_empty() {
-        say(&mut wrong, "routes: the root must match everything, so it cannot have `match`");
+        say(
+            &mut wrong,
+            "routes: the root must match everything, so it cannot have `match`",
+        );
     }
     for (index, rule) in config.inhibit_rules.iter().flatten().enumerate() {
         for (key, text) in rule.matchers() {
@@ -72,11 +95,27 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
 /// Everything wrong with the newer keys.
 pub(crate) fn check_newer(config: &Config, newer: &NewerKeys) -> Vec<Complaint> {
     let recipients = config.mail.iter().flat_map(|mail| mail.to.keys());
-    let known: Vec<&str> = config.discord.keys().chain(recipients).map(String::as_str).collect();
-    let unknown = newer.weekly_report.iter().filter(|name| !known.contains(&name.as_str()));
-    let choice = if known.is_empty() { "there are none".to_owned() } else { known.join(", ") };
+    let known: Vec<&str> = config
+        .discord
+        .keys()
+        .chain(recipients)
+        .map(String::as_str)
+        .collect();
+    let unknown = newer
+        .weekly_report
+        .iter()
+        .filter(|name| !known.contains(&name.as_str()));
+    let choice = if known.is_empty() {
+        "there are none".to_owned()
+    } else {
+        known.join(", ")
+    };
     unknown
-        .map(|name| Complaint(format!("weekly_report: expected names of Discord or mail targets ({choice}): {name}")))
+        .map(|name| {
+            Complaint(format!(
+                "weekly_report: expected names of Discord or mail targets ({choice}): {name}"
+            ))
+        })
         .collect()
 }
 
@@ -95,26 +134,42 @@ fn servers(config: &Config, wrong: &mut Vec<Complaint>) {
             "alertmanagers: expected URLs such as http://127.0.0.1:9093; a password belongs in `alertmanager_access`",
         );
     }
-    for (key, access) in [("prometheus", &config.prometheus_access), ("alertmanager", &config.alertmanager_access)] {
+    for (key, access) in [
+        ("prometheus", &config.prometheus_access),
+        ("alertmanager", &config.alertmanager_access),
+    ] {
         if access.secret_files().count() > 1 {
-            say(wrong, format!("{key}_access: a request has either basic_auth or bearer_token_file: both are set"));
+            say(
+                wrong,
+                format!(
+                    "{key}_access: a request has either basic_auth or bearer_token_file: both are set"
+                ),
+            );
         }
     }
 }
 
 /// The names a route may use.
 fn target_names(config: &Config) -> impl Iterator<Item = &str> {
-    config.sections().into_iter().flat_map(|section| section.targets()).map(|(name, _)| name)
+    config
+        .sections()
+        .into_iter()
+        .flat_map(|section| section.targets())
+        .map(|(name, _)| name)
 }
 
 fn listen(config: &Config, allow_unauthenticated: bool, wrong: &mut Vec<Complaint>) {
     if config.listen.is_empty() {
         say(wrong, "listen: at least one address is needed");
     }
-    let open = config.endpoint.bearer_token_files.is_empty() && config.endpoint.basic_auth.is_none();
+    let open =
+        config.endpoint.bearer_token_files.is_empty() && config.endpoint.basic_auth.is_none();
     for address in &config.listen {
         let Some((host, _)) = address.rsplit_once(':') else {
-            say(wrong, format!("listen: expected HOST:PORT or :PORT, such as 127.0.0.1:19193: {address}"));
+            say(
+                wrong,
+                format!("listen: expected HOST:PORT or :PORT, such as 127.0.0.1:19193: {address}"),
+            );
             continue;
         };
         if open && !allow_unauthenticated && !is_this_machine(host) {
@@ -133,14 +188,22 @@ fn names(config: &Config, wrong: &mut Vec<Complaint>) {
     let mut seen = BTreeSet::new();
     for name in target_names(config) {
         if !is_name(name) {
-            say(wrong, format!("a target's name may contain letters, digits, `-` and `_`, at most 64: {name}"));
+            say(
+                wrong,
+                format!(
+                    "a target's name may contain letters, digits, `-` and `_`, at most 64: {name}"
+                ),
+            );
         }
         if !seen.insert(name) {
             say(wrong, format!("two targets have the same name: {name}"));
         }
     }
     for name in config.senders.keys().filter(|name| !is_name(name)) {
-        say(wrong, format!("a sender's name may contain letters, digits, `-` and `_`, at most 64: {name}"));
+        say(
+            wrong,
+            format!("a sender's name may contain letters, digits, `-` and `_`, at most 64: {name}"),
+        );
     }
 }
 
@@ -161,7 +224,10 @@ pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
         targets: targets(config),
         routes: root(config)?,
         inhibit_rules,
-        reminders: Reminders { critical: timing.reminder.critical.get(), warning: timing.reminder.warning.get() },
+        reminders: Reminders {
+            critical: timing.reminder.critical.get(),
+            warning: timing.reminder.warning.get(),
+        },
         quiet_hours: timing.quiet_hours.0,
         late_after: timing.late_after.get(),
         settle: timing.settle.get(),
@@ -191,13 +257,19 @@ pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
 
 /// Senders that must send now and then.
 fn senders(config: &Config) -> BTreeMap<String, Duration> {
-    let expected = |(name, sender): (&String, &Sender)| Some((name.clone(), sender.silent_after?.get()));
+    let expected =
+        |(name, sender): (&String, &Sender)| Some((name.clone(), sender.silent_after?.get()));
     config.senders.iter().filter_map(expected).collect()
 }
 
 fn targets(config: &Config) -> BTreeMap<TargetName, Target> {
-    let targets = config.sections().into_iter().flat_map(|section| section.targets());
-    targets.map(|(name, target)| (TargetName(name.to_owned()), target)).collect()
+    let targets = config
+        .sections()
+        .into_iter()
+        .flat_map(|section| section.targets());
+    targets
+        .map(|(name, target)| (TargetName(name.to_owned()), target))
+        .collect()
 }
 
 /// The user's tree below a root that sends everything to the preview first, whatever the tree says.
@@ -208,10 +280,20 @@ fn root(config: &Config) -> Result<Route, MatcherError> {
     }
     let mut user = user;
     if user.targets.is_empty() {
-        user.targets = targets(config).into_keys().filter(|name| name.0 != PREVIEW).collect();
+        user.targets = targets(config)
+            .into_keys()
+            .filter(|name| name.0 != PREVIEW)
+            .collect();
     }
-    let preview = Route { targets: vec![TargetName(PREVIEW.into())], continue_matching: true, ..Route::default() };
-    Ok(Route { routes: vec![preview, user], ..Route::default() })
+    let preview = Route {
+        targets: vec![TargetName(PREVIEW.into())],
+        continue_matching: true,
+        ..Route::default()
+    };
+    Ok(Route {
+        routes: vec![preview, user],
+        ..Route::default()
+    })
 }
 
 #[cfg(test)]

@@ -62,10 +62,33 @@ struct WrittenRoute {
 
 impl From<WrittenRoute> for RouteNode {
     fn from(written: WrittenRoute) -> RouteNode {
-        let WrittenRoute { targets, drop, fallback, r#continue: go_on, reminder, quiet_hours, routes, .. } = written;
-        let conditions =
-            written.r#match.0.into_iter().chain(written.matchers.0).chain(written.match_re.texts()).collect();
-        RouteNode { conditions, targets, drop, fallback, go_on, reminder, quiet_hours, routes }
+        let WrittenRoute {
+            targets,
+            drop,
+            fallback,
+            r#continue: go_on,
+            reminder,
+            quiet_hours,
+            routes,
+            ..
+        } = written;
+        let conditions = written
+            .r#match
+            .0
+            .into_iter()
+            .chain(written.matchers.0)
+            .chain(written.match_re.texts())
+            .collect();
+        RouteNode {
+            conditions,
+            targets,
+            drop,
+            fallback,
+            go_on,
+            reminder,
+            quiet_hours,
+            routes,
+        }
     }
 }
 
@@ -85,20 +108,31 @@ fn fallback_after() -> Span<10, DAY> {
 }
 
 impl RouteNode {
-    /// What is wrong with it and its children. `place` is its path in the file, `known` are the names of the targets.
+    /// What is wrong with it and its children. `place` is its path in the file, `known` are the
+    /// names of the targets.
     pub(super) fn errors(&self, place: &str, known: &BTreeSet<&str>) -> Vec<String> {
-        let unreadable = self.conditions.iter().filter_map(|text| Matcher::parse(text).err());
-        let mut errors: Vec<String> = unreadable.map(|error| format!("{place}.match: {error}")).collect();
+        let unreadable = self
+            .conditions
+            .iter()
+            .filter_map(|text| Matcher::parse(text).err());
+        let mut errors: Vec<String> = unreadable
+            .map(|error| format!("{place}.match: {error}"))
+            .collect();
         let fallback = self.fallback.iter().flat_map(|fallback| &fallback.targets);
         let targets = self.targets.iter().map(|target| ("targets", target));
         for (key, target) in targets.chain(fallback.map(|target| ("fallback.targets", target))) {
             if !known.contains(target.as_str()) {
                 let list = known.iter().copied().collect::<Vec<_>>().join(", ");
-                errors.push(format!("{place}.{key}: no target has this name (there are: {list}): {target}"));
+                errors.push(format!(
+                    "{place}.{key}: no target has this name (there are: {list}): {target}"
+                ));
             }
         }
-        let sends = self.fallback.is_some() || self.reminder.is_some() || self.quiet_hours.is_some();
-        if self.drop && (self.go_on || !self.targets.is_empty() || (sends && self.routes.is_empty())) {
+        let sends =
+            self.fallback.is_some() || self.reminder.is_some() || self.quiet_hours.is_some();
+        if self.drop
+            && (self.go_on || !self.targets.is_empty() || (sends && self.routes.is_empty()))
+        {
             errors.push(format!(
                 "{place}: a route with `drop` has no `targets`, `continue`, `fallback`, `reminder` or `quiet_hours`"
             ));
@@ -112,17 +146,28 @@ impl RouteNode {
     /// The route for the engine.
     pub(super) fn compile(&self) -> Result<Route, MatcherError> {
         Ok(Route {
-            matchers: self.conditions.iter().map(|text| Matcher::parse(text)).collect::<Result<_, _>>()?,
+            matchers: self
+                .conditions
+                .iter()
+                .map(|text| Matcher::parse(text))
+                .collect::<Result<_, _>>()?,
             targets: self.targets.iter().cloned().map(TargetName).collect(),
             drop: self.drop,
-            fallback: self.fallback.as_ref().map(|fallback| gjallarhorn_engine::Fallback {
-                after: fallback.after.get(),
-                targets: fallback.targets.iter().cloned().map(TargetName).collect(),
-            }),
+            fallback: self
+                .fallback
+                .as_ref()
+                .map(|fallback| gjallarhorn_engine::Fallback {
+                    after: fallback.after.get(),
+                    targets: fallback.targets.iter().cloned().map(TargetName).collect(),
+                }),
             continue_matching: self.go_on,
             reminder: self.reminder.map(|span| span.get()),
             quiet_hours: self.quiet_hours.map(|hours| hours.0),
-            routes: self.routes.iter().map(RouteNode::compile).collect::<Result<_, _>>()?,
+            routes: self
+                .routes
+                .iter()
+                .map(RouteNode::compile)
+                .collect::<Result<_, _>>()?,
         })
     }
 }

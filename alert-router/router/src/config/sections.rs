@@ -1,4 +1,5 @@
-//! The keys of the configuration file and their defaults. A test compares `router.example.yaml` with them.
+//! The keys of the configuration file and their defaults. A test compares `router.example.yaml`
+//! with them.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -20,7 +21,8 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// [`Config`] was released with public fields, so it cannot get more. This declares it, and [`File`] with the newer keys too.
+/// [`Config`] was released with public fields, so it cannot get more. This declares it, and
+/// [`File`] with the newer keys too.
 macro_rules! with_newer_keys {
     ($($(#[doc = $doc:expr])* $(#[serde $serde:tt])? pub $field:ident: $type:ty,)*) => {
         /// The configuration, without the keys that are newer than 0.2.0.
@@ -30,12 +32,14 @@ macro_rules! with_newer_keys {
             $($(#[doc = $doc])* pub $field: $type,)*
         }
 
-        /// The whole file. With an empty one the router listens on the loopback address and shows all messages on its preview page.
+        /// The whole file. With an empty one the router listens on the loopback address and shows
+        /// all messages on its preview page.
         #[derive(Deserialize, JsonSchema)]
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct File {
             $($(#[doc = $doc])* $(#[serde $serde])? $field: $type,)*
-            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 silences them. Whoever can react can then mute.
+            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 silences them. Whoever
+            /// can react can then mute.
             reactions: bool,
             /// The Discord and mail targets that get a silent report every Sunday.
             weekly_report: Vec<String>,
@@ -79,20 +83,22 @@ macro_rules! declare {
             /// The URL at which phones reach the router, for links in messages.
             #[serde(deserialize_with = "BaseUrl::optional")]
             pub external_url: Option<String>,
-            /// Whether muting alerts from a page needs a login, and a reload the token. Without this key they do not, and the router warns if
-            /// other machines can reach it.
+            /// Whether muting alerts from a page needs a login, and a reload the token. Without
+            /// this key they do not, and the router warns if other machines can reach it.
             pub login: Option<bool>,
             /// The URL of Prometheus, for the numbers on the page `/wall`.
             #[serde(deserialize_with = "BaseUrl::optional")]
             pub prometheus: Option<String>,
             /// Its password or token, and its certificate.
             pub prometheus_access: Access,
-            /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they did not report.
+            /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they
+            /// did not report.
             #[serde(deserialize_with = "BaseUrl::list")]
             pub alertmanagers: Vec<String>,
             /// Their password or token, and their certificate.
             pub alertmanager_access: Access,
-            /// The directory of the journal. Keep it on another disk than the pool that is monitored.
+            /// The directory of the journal. Keep it on another disk than the pool that is
+            /// monitored.
             pub state_dir: PathBuf,
             /// The webhook endpoint: authentication and size limit.
             #[serde(alias = "intake")]
@@ -105,7 +111,8 @@ macro_rules! declare {
             )*
             /// Which alerts go to which targets; without it, all go to all.
             pub routes: RouteNode,
-            /// Which alerts explain which others, as in Alertmanager; without it the rules that are shipped with the alerts.
+            /// Which alerts explain which others, as in Alertmanager; without it the rules that are
+            /// shipped with the alerts.
             pub inhibit_rules: Option<Vec<InhibitRule>>,
             /// When notifications are sent.
             pub timing: Timing,
@@ -116,7 +123,8 @@ macro_rules! declare {
             pub heartbeat: Option<Heartbeat>,
             /// A second router on another machine.
             pub partner: Option<Partner>,
-            /// Whether metrics whose labels have changed are served with those of the first release instead.
+            /// Whether metrics whose labels have changed are served with those of the first release
+            /// instead.
             pub old_metric_labels: bool,
         }
 
@@ -193,35 +201,64 @@ targets::with_kinds!(declare);
 impl Config {
     /// The names of the targets outside the router, with their sections.
     pub fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
-        let remote = self.sections().into_iter().filter(|section| section.is_remote());
-        remote.flat_map(|section| section.targets().into_iter().map(move |(name, _)| (name, section)))
+        let remote = self
+            .sections()
+            .into_iter()
+            .filter(|section| section.is_remote());
+        remote.flat_map(|section| {
+            section
+                .targets()
+                .into_iter()
+                .map(move |(name, _)| (name, section))
+        })
     }
 
     fn servers(&self) -> impl Iterator<Item = &Access> {
         let partner = self.partner.iter().map(|partner| &partner.access);
-        [&self.prometheus_access, &self.alertmanager_access].into_iter().chain(partner)
+        [&self.prometheus_access, &self.alertmanager_access]
+            .into_iter()
+            .chain(partner)
     }
 
     /// Every file with a secret.
     #[must_use]
     pub fn secret_files(&self) -> Vec<&SecretFile> {
-        let basic = self.endpoint.basic_auth.iter().map(|basic| &basic.password_file);
+        let basic = self
+            .endpoint
+            .basic_auth
+            .iter()
+            .map(|basic| &basic.password_file);
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
         let servers = self.servers().flat_map(Access::secret_files);
-        self.endpoint.bearer_token_files.iter().chain(basic).chain(targets).chain(heartbeat).chain(servers).collect()
+        self.endpoint
+            .bearer_token_files
+            .iter()
+            .chain(basic)
+            .chain(targets)
+            .chain(heartbeat)
+            .chain(servers)
+            .collect()
     }
 
     /// Every file with an additional root certificate.
     #[must_use]
     pub fn certificate_files(&self) -> Vec<&Path> {
         let servers = self.servers().map(|access| &access.extra_root_file);
-        let others = servers.chain(self.heartbeat.iter().map(|heartbeat| &heartbeat.extra_root_file));
-        let targets = self.sections().into_iter().flat_map(Section::certificate_files);
+        let others = servers.chain(
+            self.heartbeat
+                .iter()
+                .map(|heartbeat| &heartbeat.extra_root_file),
+        );
+        let targets = self
+            .sections()
+            .into_iter()
+            .flat_map(Section::certificate_files);
         targets.chain(others.filter_map(Option::as_deref)).collect()
     }
 
-    /// The first section that differs and cannot change while the router runs. Routes and timing can.
+    /// The first section that differs and cannot change while the router runs. Routes and timing
+    /// can.
     #[must_use]
     pub fn needs_restart(&self, other: &Config) -> Option<&'static str> {
         let changed = [
@@ -229,17 +266,29 @@ impl Config {
             ("login", self.login != other.login),
             ("prometheus", self.prometheus != other.prometheus),
             ("alertmanagers", self.alertmanagers != other.alertmanagers),
-            ("prometheus_access", self.prometheus_access != other.prometheus_access),
-            ("alertmanager_access", self.alertmanager_access != other.alertmanager_access),
+            (
+                "prometheus_access",
+                self.prometheus_access != other.prometheus_access,
+            ),
+            (
+                "alertmanager_access",
+                self.alertmanager_access != other.alertmanager_access,
+            ),
             ("state_dir", self.state_dir != other.state_dir),
             ("endpoint", self.endpoint != other.endpoint),
             ("senders", self.senders != other.senders),
             ("retention", self.retention != other.retention),
             ("heartbeat", self.heartbeat != other.heartbeat),
             ("partner", self.partner != other.partner),
-            ("old_metric_labels", self.old_metric_labels != other.old_metric_labels),
+            (
+                "old_metric_labels",
+                self.old_metric_labels != other.old_metric_labels,
+            ),
         ];
-        changed.into_iter().chain(self.changed_kinds(other)).find_map(|(section, changed)| changed.then_some(section))
+        changed
+            .into_iter()
+            .chain(self.changed_kinds(other))
+            .find_map(|(section, changed)| changed.then_some(section))
     }
 }
 
@@ -258,7 +307,11 @@ pub struct Endpoint {
 
 impl Default for Endpoint {
     fn default() -> Self {
-        Endpoint { bearer_token_files: Vec::new(), basic_auth: None, max_body: Size::bytes(16 << 20) }
+        Endpoint {
+            bearer_token_files: Vec::new(),
+            basic_auth: None,
+            max_body: Size::bytes(16 << 20),
+        }
     }
 }
 
@@ -266,11 +319,11 @@ impl Default for Endpoint {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Sender {
-    /// Alert when no webhook arrived for this time. It must be longer than the sender's `repeat_interval`, unless a Watchdog
-    /// alert is sent more often.
+    /// Alert when no webhook arrived for this time. It must be longer than the sender's
+    /// `repeat_interval`, unless a Watchdog alert is sent more often.
     pub silent_after: Option<Span<60, { 7 * DAY }>>,
-    /// Alert when this project's Watchdog alert is missing, also if that of another project arrives. With `timing.watchdog_after`
-    /// or `alertmanagers`, it is expected from the start.
+    /// Alert when this project's Watchdog alert is missing, also if that of another project
+    /// arrives. With `timing.watchdog_after` or `alertmanagers`, it is expected from the start.
     pub expect_rules: bool,
 }
 
@@ -278,7 +331,8 @@ pub struct Sender {
 #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Timing {
-    /// The hours in which only critical alerts are sent. The rest follows when they end, in one message.
+    /// The hours in which only critical alerts are sent. The rest follows when they end, in one
+    /// message.
     pub quiet_hours: Hours,
     /// How often a firing alert is announced again.
     #[serde(deserialize_with = "reminder_or_time")]
@@ -291,19 +345,23 @@ pub struct Timing {
     pub info_every: Span<60, DAY>,
     /// If more new groups than this are waiting, they are sent in one message.
     pub storm: usize,
-    /// When a message about the end of an alert is given up. A firing alert is kept until it is delivered.
+    /// When a message about the end of an alert is given up. A firing alert is kept until it is
+    /// delivered.
     pub give_up_after: Span<HOUR, { 14 * DAY }>,
     /// After what time without a webhook about it an alert is unknown.
     pub forget_after: Span<HOUR, { 60 * DAY }>,
-    /// How long the Watchdog alert may be missing once a sender has sent one. Without this key three times its usual interval, and
-    /// at least ten minutes.
+    /// How long the Watchdog alert may be missing once a sender has sent one. Without this key
+    /// three times its usual interval, and at least ten minutes.
     pub watchdog_after: Option<Span<60, DAY>>,
 }
 
 impl Default for Timing {
     fn default() -> Self {
         Timing {
-            quiet_hours: Hours(QuietHours { from: 22 * 3600, until: 7 * 3600 }),
+            quiet_hours: Hours(QuietHours {
+                from: 22 * 3600,
+                until: 7 * 3600,
+            }),
             reminder: Reminder::default(),
             late_after: Span::seconds(2 * MINUTE),
             settle: Span::seconds(90),
@@ -328,11 +386,15 @@ pub struct Reminder {
 
 impl Default for Reminder {
     fn default() -> Self {
-        Reminder { critical: Span::seconds(4 * HOUR), warning: Span::seconds(DAY) }
+        Reminder {
+            critical: Span::seconds(4 * HOUR),
+            warning: Span::seconds(DAY),
+        }
     }
 }
 
-/// Also reads the deprecated form, one time for both severities. An untagged enum would lose the error messages.
+/// Also reads the deprecated form, one time for both severities. An untagged enum would lose the
+/// error messages.
 fn reminder_or_time<'de, D: Deserializer<'de>>(input: D) -> Result<Reminder, D::Error> {
     struct Either;
 
@@ -348,7 +410,10 @@ fn reminder_or_time<'de, D: Deserializer<'de>>(input: D) -> Result<Reminder, D::
         }
 
         fn visit_str<E: de::Error>(self, text: &str) -> Result<Reminder, E> {
-            Span::deserialize(StrDeserializer::new(text)).map(|time| Reminder { critical: time, warning: time })
+            Span::deserialize(StrDeserializer::new(text)).map(|time| Reminder {
+                critical: time,
+                warning: time,
+            })
         }
 
         fn visit_map<A: MapAccess<'de>>(self, keys: A) -> Result<Reminder, A::Error> {
@@ -374,6 +439,10 @@ pub struct Retention {
 
 impl Default for Retention {
     fn default() -> Self {
-        Retention { ledger: Span::seconds(90 * DAY), webhooks: Span::seconds(14 * DAY), size: Size::bytes(512 << 20) }
+        Retention {
+            ledger: Span::seconds(90 * DAY),
+            webhooks: Span::seconds(14 * DAY),
+            size: Size::bytes(512 << 20),
+        }
     }
 }

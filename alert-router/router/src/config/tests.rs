@@ -1,4 +1,7 @@
-#![expect(clippy::disallowed_methods, reason = "tests read their own small files")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "tests read their own small files"
+)]
 
 use std::path::Path;
 
@@ -28,7 +31,13 @@ fn an_empty_file_is_a_router_that_shows_everything_here() {
     let config: Config = parse("empty", "").expect("an empty file is good");
     assert_eq!(config, Config::default());
     assert_eq!(check(&config, false), []);
-    assert_eq!(policy(&config, gjallarhorn_engine::Zone::default()).expect("a policy").targets.len(), 1);
+    assert_eq!(
+        policy(&config, gjallarhorn_engine::Zone::default())
+            .expect("a policy")
+            .targets
+            .len(),
+        1
+    );
 }
 
 #[test]
@@ -42,36 +51,63 @@ fn the_example_sets_everything_and_is_good() {
 #[test]
 fn the_defaults_of_the_example_are_the_defaults() {
     let text = std::fs::read_to_string(room().join("router.example.yaml")).expect("reads");
-    let (_, defaults) = text.split_once("# The defaults:\n").expect("the example lists the defaults");
-    let yaml: String =
-        defaults.lines().map(|line| line.strip_prefix("# ").unwrap_or_default().to_owned() + "\n").collect();
+    let (_, defaults) = text
+        .split_once("# The defaults:\n")
+        .expect("the example lists the defaults");
+    let yaml: String = defaults
+        .lines()
+        .map(|line| line.strip_prefix("# ").unwrap_or_default().to_owned() + "\n")
+        .collect();
     let config: Config = parse("defaults", &yaml).expect("reads");
     assert_eq!(config, Config::default());
-    for key in ["listen", "state_dir", "max_body", "reminder", "settle", "storm", "webhooks", "size", "preview"] {
+    for key in [
+        "listen",
+        "state_dir",
+        "max_body",
+        "reminder",
+        "settle",
+        "storm",
+        "webhooks",
+        "size",
+        "preview",
+    ] {
         assert!(yaml.contains(&format!("{key}:")), "{key} is not shown");
     }
 }
 
-/// Each bad file of the folder says in its first lines (`#> …`) exactly what it is told. `{kinds}` stands for the keys of
-/// the kinds of targets.
+/// Each bad file of the folder says in its first lines (`#> …`) exactly what it is told. `{kinds}`
+/// stands for the keys of the kinds of targets.
 #[test]
 fn every_bad_file_gets_its_exact_words() {
     let folder = room().join("tests/bad-configs");
-    let mut files: Vec<_> =
-        std::fs::read_dir(&folder).expect("the folder").map(|entry| entry.expect("an entry").path()).collect();
+    let mut files: Vec<_> = std::fs::read_dir(&folder)
+        .expect("the folder")
+        .map(|entry| entry.expect("an entry").path())
+        .collect();
     files.sort();
     assert!(files.len() >= 14, "{} files", files.len());
     let mut wrong = Vec::new();
     for path in files {
         let text = std::fs::read_to_string(&path).expect("reads");
-        let wanted: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("#> ")).collect();
+        let wanted: Vec<_> = text
+            .lines()
+            .filter_map(|line| line.strip_prefix("#> "))
+            .collect();
         let name = path.file_name().expect("a name").to_string_lossy();
         let told = complaints(&path).replace(&path.display().to_string(), &name);
-        if told != wanted.join("\n").replace("{kinds}", &format!("`{}`", Config::KINDS.join("`, `"))) {
+        if told
+            != wanted
+                .join("\n")
+                .replace("{kinds}", &format!("`{}`", Config::KINDS.join("`, `")))
+        {
             wrong.push(format!("{name}:\n{told}\n"));
         }
     }
-    assert!(wrong.is_empty(), "other words than the file says:\n{}", wrong.join("\n"));
+    assert!(
+        wrong.is_empty(),
+        "other words than the file says:\n{}",
+        wrong.join("\n")
+    );
 }
 
 #[test]
@@ -96,14 +132,20 @@ fn deprecated_keys_mean_the_same_and_each_gets_one_warning() {
 
 #[test]
 fn a_key_under_both_names_is_refused() {
-    let error = parse::<Config>("", "intake: {}\nendpoint: {}").unwrap_err().to_string();
+    let error = parse::<Config>("", "intake: {}\nendpoint: {}")
+        .unwrap_err()
+        .to_string();
     assert!(error.contains("key given twice: `endpoint`"), "{error}");
 }
 
 #[test]
 fn port_465_means_tls_unless_the_file_says_otherwise() {
     use crate::targets::mail::{MailServer, Tls};
-    let tls = |keys: &str| parse::<MailServer>("", &format!("{{host: mail.example.org, {keys}}}")).unwrap().tls;
+    let tls = |keys: &str| {
+        parse::<MailServer>("", &format!("{{host: mail.example.org, {keys}}}"))
+            .unwrap()
+            .tls
+    };
     assert_eq!(
         ["port: 465", "port: 587", "", "port: 465, tls: starttls"].map(tls),
         [Tls::Tls, Tls::Starttls, Tls::Starttls, Tls::Starttls]

@@ -1,4 +1,5 @@
-//! `POST /v1/maintenance?host=odin&time=30m`: holds the messages about a host while a person works on it.
+//! `POST /v1/maintenance?host=odin&time=30m`: holds the messages about a host while a person works
+//! on it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,29 +19,51 @@ use crate::pages::Controls;
 /// The path.
 pub const PATH: &str = "/v1/maintenance";
 
-const USAGE: &str =
-    "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
+const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
 
 /// The HTTP route.
 #[must_use]
 pub fn guarded(controls: &Arc<Controls>) -> Route {
     let (access, controls) = (controls.access.clone(), controls.clone());
-    Route::post(PATH, move |request| answer(controls.clone(), request.head)).guard(move |head| access.command(head))
+    Route::post(PATH, move |request| answer(controls.clone(), request.head))
+        .guard(move |head| access.command(head))
 }
 
 /// Deprecated: use [`guarded`]. The route with the credentials of webhooks.
 #[must_use]
 pub fn route(endpoint: &Arc<WebhookEndpoint>) -> Route {
-    guarded(&Arc::new(Controls::plain(&endpoint.shared, &endpoint.events, endpoint.authentication.clone(), None)))
+    guarded(&Arc::new(Controls::plain(
+        &endpoint.shared,
+        &endpoint.events,
+        endpoint.authentication.clone(),
+        None,
+    )))
 }
 
 async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
-    let Some((host, time)) = parse(&head) else { return Answer::text(400, USAGE) };
+    let Some((host, time)) = parse(&head) else {
+        return Answer::text(400, USAGE);
+    };
     // It begins all the same: a script may name a host that Prometheus does not scrape.
-    let warning = if time.is_zero() { None } else { controls.hosts().await.warning(&host) };
-    let warning = warning.map(|text| format!("Warning: {text}\n")).unwrap_or_default();
+    let warning = if time.is_zero() {
+        None
+    } else {
+        controls.hosts().await.warning(&host)
+    };
+    let warning = warning
+        .map(|text| format!("Warning: {text}\n"))
+        .unwrap_or_default();
     let until = controls.shared.clock.now().after(time);
-    let stored = controls.events.submit(Event::Maintenance { host: host.clone(), until }, Vec::new()).await;
+    let stored = controls
+        .events
+        .submit(
+            Event::Maintenance {
+                host: host.clone(),
+                until,
+            },
+            Vec::new(),
+        )
+        .await;
     match stored {
         Ok(Stored::OnDisk | Stored::InMemory) if time.is_zero() => {
             Answer::text(200, format!("The maintenance of {host} has ended.\n"))
@@ -61,5 +84,8 @@ fn parse(head: &Head) -> Option<(String, Duration)> {
     let host = head.query_decoded("host").filter(|host| is_host(host))?;
     let time = head.query_decoded("time")?;
     let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
-    Some((host, Span::<0, { 7 * 86_400 }>::deserialize(text).ok()?.get()))
+    Some((
+        host,
+        Span::<0, { 7 * 86_400 }>::deserialize(text).ok()?.get(),
+    ))
 }

@@ -1,8 +1,8 @@
 //! The webhook endpoint: `POST /v1/alertmanager[/{sender}]`.
 //!
-//! [`auth`] checks the credentials before the body is read. A 4xx would make Alertmanager repeat the webhook at every group
-//! interval for ever, so a body that cannot be parsed is stored, reported to a person and answered 200. A 503 is repeated
-//! within seconds.
+//! [`auth`] checks the credentials before the body is read. A 4xx would make Alertmanager repeat
+//! the webhook at every group interval for ever, so a body that cannot be parsed is stored,
+//! reported to a person and answered 200. A 503 is repeated within seconds.
 
 pub mod maintenance;
 pub mod refusals;
@@ -50,7 +50,8 @@ impl WebhookEndpoint {
     /// Its HTTP route.
     #[must_use]
     pub fn route(self: Arc<Self>) -> Route {
-        let (guard, large, endpoint, bytes) = (self.clone(), self.clone(), self.clone(), self.limits.bytes);
+        let (guard, large, endpoint, bytes) =
+            (self.clone(), self.clone(), self.clone(), self.limits.bytes);
         Route::post(PATH, move |request| endpoint.clone().receive(request))
             .and_below()
             .body_limit(bytes)
@@ -63,15 +64,24 @@ impl WebhookEndpoint {
     #[must_use]
     pub fn senders_route(self: &Arc<Self>) -> Route {
         let (guard, shared) = (self.clone(), self.shared.clone());
-        Route::get(SENDERS_PATH, move |_| std::future::ready(Answer::json(200, json!(shared.arrived()).to_string())))
-            .guard(move |head| guard.authenticate(head))
+        Route::get(SENDERS_PATH, move |_| {
+            std::future::ready(Answer::json(200, json!(shared.arrived()).to_string()))
+        })
+        .guard(move |head| guard.authenticate(head))
     }
 
     fn refuse(&self, head: &Head) {
-        self.shared.metrics.answered("unknown", "unauthorized", Duration::ZERO);
+        self.shared
+            .metrics
+            .answered("unknown", "unauthorized", Duration::ZERO);
         if let Some(sender) = sender_of(head.path()) {
             let is_known = refusals::is_known(&self.shared, &sender);
-            self.shared.arrivals.refused(&sender, is_known, head.peer.ip().to_canonical(), Instant::now());
+            self.shared.arrivals.refused(
+                &sender,
+                is_known,
+                head.peer.ip().to_canonical(),
+                Instant::now(),
+            );
         }
     }
 
@@ -85,17 +95,26 @@ impl WebhookEndpoint {
     async fn receive(self: Arc<Self>, request: Request) -> Answer {
         let began = Instant::now();
         let Some(sender) = sender_of(request.head.path()) else {
-            self.shared.metrics.answered("unknown", "unknown_sender", began.elapsed());
+            self.shared
+                .metrics
+                .answered("unknown", "unknown_sender", began.elapsed());
             return unknown_sender();
         };
         let delivery = self.ids.next(self.shared.clock.now());
         let event = event(&sender, &delivery, &request.body, &self.limits);
         match &event {
-            Event::Received { webhook, .. } => self.shared.arrivals.accepted(&sender, webhook, began),
-            _ => self.shared.arrivals.accepted(&sender, &Webhook::default(), began),
+            Event::Received { webhook, .. } => {
+                self.shared.arrivals.accepted(&sender, webhook, began)
+            }
+            _ => self
+                .shared
+                .arrivals
+                .accepted(&sender, &Webhook::default(), began),
         }
         let result = self.store(event, request.body).await;
-        self.shared.metrics.answered(self.label(&sender), result.label(), began.elapsed());
+        self.shared
+            .metrics
+            .answered(self.label(&sender), result.label(), began.elapsed());
         response(result, &delivery.0)
     }
 
@@ -117,21 +136,42 @@ impl WebhookEndpoint {
         }
     }
 
-    /// A webhook that is too large is reported to a person, with its group if that stands in the part that was read.
+    /// A webhook that is too large is reported to a person, with its group if that stands in the
+    /// part that was read.
     fn too_large(self: Arc<Self>, request: &Request) {
-        let Some(source) = sender_of(request.head.path()) else { return };
-        self.shared.metrics.answered(self.label(&source), "too_large", Duration::ZERO);
-        let group = group_in_prefix(&request.body).map(|group| format!(", group {group}")).unwrap_or_default();
+        let Some(source) = sender_of(request.head.path()) else {
+            return;
+        };
+        self.shared
+            .metrics
+            .answered(self.label(&source), "too_large", Duration::ZERO);
+        let group = group_in_prefix(&request.body)
+            .map(|group| format!(", group {group}"))
+            .unwrap_or_default();
         let reason = format!("larger than {} MiB{group}", self.limits.bytes >> 20);
         let delivery = self.ids.next(self.shared.clock.now());
-        let event = Event::Unreadable { source, delivery, reason };
+        let event = Event::Unreadable {
+            source,
+            delivery,
+            reason,
+        };
         let beginning = request.body.clone();
         tokio::spawn(async move { self.events.submit_webhook(event, Some(beginning)).await });
     }
 
-    /// The sender's name as a label. Unknown names share one value, so that nobody can create series.
+    /// The sender's name as a label. Unknown names share one value, so that nobody can create
+    /// series.
     fn label<'a>(&self, sender: &'a str) -> &'a str {
-        if self.shared.engine().senders().any(|(name, _)| name == sender) { sender } else { "unknown" }
+        if self
+            .shared
+            .engine()
+            .senders()
+            .any(|(name, _)| name == sender)
+        {
+            sender
+        } else {
+            "unknown"
+        }
     }
 }
 
@@ -149,13 +189,21 @@ pub fn sender_of(path: &str) -> Option<String> {
 pub fn event(source: &str, delivery: &DeliveryId, body: &[u8], limits: &Limits) -> Event {
     let (source, delivery) = (source.to_owned(), delivery.clone());
     match parse(body, limits) {
-        Ok(webhook) => Event::Received { source, delivery, webhook: Box::new(webhook) },
-        Err(error) => Event::Unreadable { source, delivery, reason: error.to_string() },
+        Ok(webhook) => Event::Received {
+            source,
+            delivery,
+            webhook: Box::new(webhook),
+        },
+        Err(error) => Event::Unreadable {
+            source,
+            delivery,
+            reason: error.to_string(),
+        },
     }
 }
 
-/// Makes ids for webhooks: the time in milliseconds, increased if two arrive at once, written with characters that are hard to
-/// confuse.
+/// Makes ids for webhooks: the time in milliseconds, increased if two arrive at once, written with
+/// characters that are hard to confuse.
 #[derive(Debug, Default)]
 pub struct DeliveryIds {
     last: AtomicI64,
@@ -168,7 +216,10 @@ impl DeliveryIds {
     #[must_use]
     pub fn next(&self, now: Timestamp) -> DeliveryId {
         let step = |last: i64| Some(now.0.max(last.saturating_add(1)));
-        let last = self.last.fetch_update(Ordering::Relaxed, Ordering::Relaxed, step).unwrap_or_default();
+        let last = self
+            .last
+            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, step)
+            .unwrap_or_default();
         DeliveryId(spell(now.0.max(last.saturating_add(1))))
     }
 }
@@ -180,14 +231,23 @@ fn spell(number: i64) -> String {
         letters.push(ALPHABET[(rest % 32) as usize]);
         rest /= 32;
     }
-    letters.iter().rev().map(|letter| char::from(*letter)).collect()
+    letters
+        .iter()
+        .rev()
+        .map(|letter| char::from(*letter))
+        .collect()
 }
 
 /// The `groupKey` of a webhook, if it stands in the first part of a body that is too large.
 #[must_use]
 pub fn group_in_prefix(prefix: &[u8]) -> Option<String> {
     let text = String::from_utf8_lossy(prefix);
-    let after = text.split_once("\"groupKey\"")?.1.trim_start().strip_prefix(':')?.trim_start();
+    let after = text
+        .split_once("\"groupKey\"")?
+        .1
+        .trim_start()
+        .strip_prefix(':')?
+        .trim_start();
     let mut values = serde_json::Deserializer::from_str(after).into_iter::<String>();
     values.next()?.ok().filter(|group| group.len() <= 1024)
 }
@@ -222,17 +282,22 @@ impl WebhookResult {
     }
 }
 
-/// The response to a webhook that was read completely. Never 429, because Alertmanager does not repeat a webhook after it.
+/// The response to a webhook that was read completely. Never 429, because Alertmanager does not
+/// repeat a webhook after it.
 #[must_use]
 pub fn response(result: WebhookResult, delivery: &str) -> Answer {
     match result {
         WebhookResult::Accepted => Answer::json(200, json!({ "delivery": delivery }).to_string()),
         WebhookResult::Unreadable => {
             let note = "this webhook cannot be parsed; it is stored, and the router sends an alert about it";
-            Answer::json(200, json!({ "delivery": delivery, "note": note }).to_string())
+            Answer::json(
+                200,
+                json!({ "delivery": delivery, "note": note }).to_string(),
+            )
         }
         WebhookResult::NotPersisted => {
-            let error = "delivered from memory, because the journal cannot be written: send it again";
+            let error =
+                "delivered from memory, because the journal cannot be written: send it again";
             send_again(json!({ "delivery": delivery, "error": error }))
         }
         WebhookResult::TooManyGroups => {
@@ -250,7 +315,10 @@ fn send_again(body: serde_json::Value) -> Answer {
 /// The path contains no valid sender name.
 #[must_use]
 pub fn unknown_sender() -> Answer {
-    Answer::text(404, "a sender's name may contain letters, digits, `-` and `_`, at most 64: /v1/alertmanager/NAME\n")
+    Answer::text(
+        404,
+        "a sender's name may contain letters, digits, `-` and `_`, at most 64: /v1/alertmanager/NAME\n",
+    )
 }
 
 #[cfg(test)]
@@ -259,8 +327,14 @@ mod tests {
 
     #[test]
     fn paths_name_senders() {
-        assert_eq!(sender_of("/v1/alertmanager").as_deref(), Some("alertmanager"));
-        assert_eq!(sender_of("/v1/alertmanager/").as_deref(), Some("alertmanager"));
+        assert_eq!(
+            sender_of("/v1/alertmanager").as_deref(),
+            Some("alertmanager")
+        );
+        assert_eq!(
+            sender_of("/v1/alertmanager/").as_deref(),
+            Some("alertmanager")
+        );
         assert_eq!(sender_of("/v1/alertmanager/pi-2").as_deref(), Some("pi-2"));
         assert_eq!(sender_of("/v1/alertmanager/a/b"), None);
         assert_eq!(sender_of("/v1/alertmanager/%00"), None);
@@ -270,15 +344,21 @@ mod tests {
     fn ids_are_short_and_unique() {
         let deliveries = DeliveryIds::default();
         let now = Timestamp::from_secs(1_790_000_000);
-        let names: std::collections::BTreeSet<_> = (0..100).map(|_| deliveries.next(now).0).collect();
+        let names: std::collections::BTreeSet<_> =
+            (0..100).map(|_| deliveries.next(now).0).collect();
         assert_eq!(names.len(), 100);
         assert!(names.iter().all(|name| name.len() == 9), "{names:?}");
-        assert_eq!(deliveries.next(Timestamp(0)).0.len(), 9, "a clock that runs back");
+        assert_eq!(
+            deliveries.next(Timestamp(0)).0.len(),
+            9,
+            "a clock that runs back"
+        );
     }
 
     #[test]
     fn a_group_is_found_in_a_prefix() {
-        let group = group_in_prefix(br#"{"receiver":"x","groupKey": "{}:{alertname=\"X\"}","alerts":[{"#);
+        let group =
+            group_in_prefix(br#"{"receiver":"x","groupKey": "{}:{alertname=\"X\"}","alerts":[{"#);
         assert_eq!(group.as_deref(), Some("{}:{alertname=\"X\"}"));
         assert_eq!(group_in_prefix(b"{\"groupKey\":\"cut"), None);
         assert_eq!(group_in_prefix(&[0xff; 10]), None);

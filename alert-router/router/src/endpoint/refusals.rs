@@ -1,7 +1,8 @@
 //! Tells a person and the log that webhooks are refused for their token.
 //!
-//! Anybody who reaches the router can cause a refusal, under any name. So a request only changes the record of [`crate::arrivals`]. A task
-//! looks at that record, and what it writes is limited by time: all names that the router does not know share one limit.
+//! Anybody who reaches the router can cause a refusal, under any name. So a request only changes
+//! the record of [`crate::arrivals`]. A task looks at that record, and what it writes is limited by
+//! time: all names that the router does not know share one limit.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +22,8 @@ use crate::time::rfc3339;
 
 /// The name of the alert.
 pub const ALERT: &str = "WebhooksRefused";
-/// The engine's source of the router's own alerts. They go to every target, and have no links to silence them.
+/// The engine's source of the router's own alerts. They go to every target, and have no links to
+/// silence them.
 const SOURCE: &str = "alert router";
 /// Between two looks at the record.
 const LOOK: Duration = Duration::from_secs(2);
@@ -47,14 +49,18 @@ enum Step {
     End(Alert, String),
 }
 
-/// When something was last written, in seconds since the start. The key is the sender, or `None` for all unknown ones.
+/// When something was last written, in seconds since the start. The key is the sender, or `None`
+/// for all unknown ones.
 #[derive(Debug, Default)]
 struct Limit(BTreeMap<Option<String>, u64>);
 
 impl Limit {
     fn allows(&mut self, key: Option<&String>, now: u64, every: u64) -> bool {
         let key = key.cloned();
-        let is_due = self.0.get(&key).is_none_or(|last| now.saturating_sub(*last) >= every);
+        let is_due = self
+            .0
+            .get(&key)
+            .is_none_or(|last| now.saturating_sub(*last) >= every);
         self.0.extend(is_due.then_some((key, now)));
         is_due
     }
@@ -67,19 +73,39 @@ struct Watch {
 }
 
 impl Watch {
-    fn look(&mut self, report: &Report, open: &[Alert], is_known: impl Fn(&str) -> bool, now: Timestamp) -> Vec<Step> {
-        let mut steps: Vec<Step> =
-            open.iter().filter_map(|alert| Some(Step::End(alert.clone(), end(report, &alert.sender)?))).collect();
-        for (name, refused) in report.senders.iter().filter_map(|sender| Some((&sender.name, sender.refused?))) {
+    fn look(
+        &mut self,
+        report: &Report,
+        open: &[Alert],
+        is_known: impl Fn(&str) -> bool,
+        now: Timestamp,
+    ) -> Vec<Step> {
+        let mut steps: Vec<Step> = open
+            .iter()
+            .filter_map(|alert| Some(Step::End(alert.clone(), end(report, &alert.sender)?)))
+            .collect();
+        for (name, refused) in report
+            .senders
+            .iter()
+            .filter_map(|sender| Some((&sender.name, sender.refused?)))
+        {
             let key = is_known(name).then_some(name);
-            if refused.age_seconds < LOG_EVERY && self.logged.allows(key, report.running_seconds, LOG_EVERY) {
+            if refused.age_seconds < LOG_EVERY
+                && self.logged.allows(key, report.running_seconds, LOG_EVERY)
+            {
                 steps.push(Step::Log(name.clone(), refused));
             }
             let standing = open.iter().find(|alert| alert.sender == *name);
-            let has_room = key.is_some() || standing.is_some() || open.iter().all(|alert| is_known(&alert.sender));
+            let has_room = key.is_some()
+                || standing.is_some()
+                || open.iter().all(|alert| is_known(&alert.sender));
             let is_news = refused.age_seconds < CEASED && is_lasting(report, &refused);
             if is_news && has_room && self.told.allows(key, report.running_seconds, TELL_EVERY) {
-                let new = || Alert { sender: name.clone(), severity: severity(report, &refused), since: now };
+                let new = || Alert {
+                    sender: name.clone(),
+                    severity: severity(report, &refused),
+                    since: now,
+                };
                 steps.push(Step::Fire(standing.cloned().unwrap_or_else(new), refused));
             }
         }
@@ -89,8 +115,14 @@ impl Watch {
 
 /// While another sender gets through, a stranger cannot wake anybody.
 fn severity(report: &Report, refused: &Refused) -> Severity {
-    let others_arrive = report.webhook_age_seconds().is_some_and(|age| age < refused.first_age_seconds);
-    if others_arrive { Severity::Warning } else { Severity::Critical }
+    let others_arrive = report
+        .webhook_age_seconds()
+        .is_some_and(|age| age < refused.first_age_seconds);
+    if others_arrive {
+        Severity::Warning
+    } else {
+        Severity::Critical
+    }
 }
 
 /// Whether a sender is the usual one, is configured, or was accepted once.
@@ -104,15 +136,30 @@ fn open(shared: &Shared) -> Vec<Alert> {
     let alert = |group: gjallarhorn_engine::ReportedGroup| {
         let labels = engine.firing_labels(&group.id).into_iter().next()?;
         labels.get("alertname").filter(|name| *name == ALERT)?;
-        let (sender, since) = (labels.get("sender")?.clone(), group.alerts.first()?.starts_at);
-        Some(Alert { sender, severity: Severity::of(&labels), since })
+        let (sender, since) = (
+            labels.get("sender")?.clone(),
+            group.alerts.first()?.starts_at,
+        );
+        Some(Alert {
+            sender,
+            severity: Severity::of(&labels),
+            since,
+        })
     };
-    engine.reported_groups(SOURCE).into_iter().filter_map(alert).collect()
+    engine
+        .reported_groups(SOURCE)
+        .into_iter()
+        .filter_map(alert)
+        .collect()
 }
 
 impl Alert {
     fn webhook(&self, status: &str, description: &str, over: &str) -> String {
-        let Alert { sender, severity, since } = self;
+        let Alert {
+            sender,
+            severity,
+            since,
+        } = self;
         let alert = json!({
             "status": status, "startsAt": rfc3339(since.0), "fingerprint": format!("{ALERT}-{sender}"),
             "labels": {"alertname": ALERT, "severity": severity.as_str(), "sender": sender},
@@ -134,8 +181,12 @@ pub fn start(endpoint: Arc<WebhookEndpoint>, tasks: &mut JoinSet<()>) {
         let (mut watch, shared) = (Watch::default(), &endpoint.shared);
         loop {
             tokio::time::sleep(LOOK).await;
-            for step in watch.look(&shared.arrived(), &open(shared), |name| is_known(shared, name), shared.clock.now())
-            {
+            for step in watch.look(
+                &shared.arrived(),
+                &open(shared),
+                |name| is_known(shared, name),
+                shared.clock.now(),
+            ) {
                 take(&endpoint, step).await;
             }
         }

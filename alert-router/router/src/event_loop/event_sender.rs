@@ -21,12 +21,20 @@ pub struct QueuedEvent {
 impl QueuedEvent {
     /// An event nobody waits for.
     pub(super) fn of(event: Event) -> Self {
-        QueuedEvent { event, raw: None, extra: Vec::new(), reply: None }
+        QueuedEvent {
+            event,
+            raw: None,
+            extra: Vec::new(),
+            reply: None,
+        }
     }
 
     /// The same with the body it was parsed from.
     pub(super) fn with_bytes(event: Event, raw: Bytes) -> Self {
-        QueuedEvent { raw: Some(raw), ..QueuedEvent::of(event) }
+        QueuedEvent {
+            raw: Some(raw),
+            ..QueuedEvent::of(event)
+        }
     }
 
     /// Tells whoever waits where the event is stored.
@@ -75,9 +83,18 @@ impl EventSender {
     ///
     /// # Errors
     /// [`SubmitError`] if it was not accepted.
-    pub async fn submit_webhook(&self, event: Event, raw: Option<Bytes>) -> Result<Stored, SubmitError> {
+    pub async fn submit_webhook(
+        &self,
+        event: Event,
+        raw: Option<Bytes>,
+    ) -> Result<Stored, SubmitError> {
         let (reply, stored) = oneshot::channel();
-        let queued = QueuedEvent { event, raw, extra: Vec::new(), reply: Some(reply) };
+        let queued = QueuedEvent {
+            event,
+            raw,
+            extra: Vec::new(),
+            reply: Some(reply),
+        };
         self.queue.try_send(queued).map_err(|error| match error {
             mpsc::error::TrySendError::Full(_) => SubmitError::Overloaded,
             mpsc::error::TrySendError::Closed(_) => SubmitError::ShuttingDown,
@@ -85,15 +102,23 @@ impl EventSender {
         stored.await.map_err(|_| SubmitError::ShuttingDown)
     }
 
-    /// Submits an event of the router itself, with further rows, and waits until it is stored. Waits while the queue is
-    /// full.
+    /// Submits an event of the router itself, with further rows, and waits until it is stored.
+    /// Waits while the queue is full.
     ///
     /// # Errors
     /// [`SubmitError::ShuttingDown`].
     pub async fn submit(&self, event: Event, extra: Vec<Entry>) -> Result<Stored, SubmitError> {
         let (reply, stored) = oneshot::channel();
-        let queued = QueuedEvent { event, raw: None, extra, reply: Some(reply) };
-        self.queue.send(queued).await.map_err(|_| SubmitError::ShuttingDown)?;
+        let queued = QueuedEvent {
+            event,
+            raw: None,
+            extra,
+            reply: Some(reply),
+        };
+        self.queue
+            .send(queued)
+            .await
+            .map_err(|_| SubmitError::ShuttingDown)?;
         stored.await.map_err(|_| SubmitError::ShuttingDown)
     }
 
@@ -102,6 +127,8 @@ impl EventSender {
     /// # Errors
     /// [`SubmitError::ShuttingDown`].
     pub fn submit_blocking(&self, event: Event) -> Result<(), SubmitError> {
-        self.queue.blocking_send(QueuedEvent::of(event)).map_err(|_| SubmitError::ShuttingDown)
+        self.queue
+            .blocking_send(QueuedEvent::of(event))
+            .map_err(|_| SubmitError::ShuttingDown)
     }
 }

@@ -1,4 +1,5 @@
-//! Alerts about the journal itself. They are webhooks like any other, so they are routed, delivered and stored the same way.
+//! Alerts about the journal itself. They are webhooks like any other, so they are routed, delivered
+//! and stored the same way.
 
 use std::time::Duration;
 
@@ -63,7 +64,8 @@ pub(super) fn lost(now: Timestamp, lost: &Loss) -> QueuedEvent {
 /// The name and the fingerprint of the alert of [`not_opened`].
 const NOT_OPENED: &str = "RouterJournalNotOpened";
 
-/// The journal could not be opened at the start. A slow disk is no reason for an alert: a migration may take minutes.
+/// The journal could not be opened at the start. A slow disk is no reason for an alert: a migration
+/// may take minutes.
 pub(super) fn not_opened(now: Timestamp, error: &JournalError) -> Option<QueuedEvent> {
     let texts = Texts {
         alert: NOT_OPENED,
@@ -97,13 +99,24 @@ pub(super) fn ended(engine: &Engine, now: Timestamp) -> Option<Event> {
 }
 
 fn end(engine: &Engine, is_over: impl Fn(&AlertKey) -> bool) -> Option<Event> {
-    let fire = engine.reported_groups(SOURCE).into_iter().flat_map(|group| group.alerts);
+    let fire = engine
+        .reported_groups(SOURCE)
+        .into_iter()
+        .flat_map(|group| group.alerts);
     let alerts: Vec<AlertKey> = fire.filter(is_over).collect();
-    (!alerts.is_empty()).then(|| Event::Gone { source: SOURCE.to_owned(), alerts })
+    (!alerts.is_empty()).then(|| Event::Gone {
+        source: SOURCE.to_owned(),
+        alerts,
+    })
 }
 
 fn alert(now: Timestamp, texts: &Texts) -> QueuedEvent {
-    let Texts { alert, summary, action, description } = texts;
+    let Texts {
+        alert,
+        summary,
+        action,
+        description,
+    } = texts;
     let labels = Labels::from([
         ("alertname".to_owned(), (*alert).to_owned()),
         ("severity".to_owned(), "warning".to_owned()),
@@ -115,15 +128,24 @@ fn alert(now: Timestamp, texts: &Texts) -> QueuedEvent {
             "summary": summary, "action": action, "description": description, "over": "alert router: journal alert cleared",
         },
     });
-    let body = json!({ "version": "4", "groupKey": texts.alert, "status": "firing", "alerts": [alert] });
+    let body =
+        json!({ "version": "4", "groupKey": texts.alert, "status": "firing", "alerts": [alert] });
     event(now, body.to_string().into())
 }
 
 fn event(now: Timestamp, raw: Bytes) -> QueuedEvent {
     let (source, delivery) = (SOURCE.to_owned(), DeliveryId(format!("own-{}", now.0)));
     let event = match parse(&raw, &Limits::default()) {
-        Ok(webhook) => Event::Received { source, delivery, webhook: Box::new(webhook) },
-        Err(error) => Event::Unreadable { source, delivery, reason: error.to_string() },
+        Ok(webhook) => Event::Received {
+            source,
+            delivery,
+            webhook: Box::new(webhook),
+        },
+        Err(error) => Event::Unreadable {
+            source,
+            delivery,
+            reason: error.to_string(),
+        },
     };
     QueuedEvent::with_bytes(event, raw)
 }
@@ -136,25 +158,38 @@ mod tests {
 
     #[test]
     fn an_alert_about_the_journal_ends_after_a_day() {
-        let (start, mut engine) = (Timestamp::from_secs(1_790_000_000), Engine::new(Policy::default()));
+        let (start, mut engine) = (
+            Timestamp::from_secs(1_790_000_000),
+            Engine::new(Policy::default()),
+        );
         engine.apply(start, &deleted(start).event);
         assert_eq!(ended(&engine, start.after(DURATION / 2)), None);
         let now = start.after(DURATION);
         engine.apply(now, &ended(&engine, now).unwrap());
-        assert_eq!((engine.firing_groups().len(), ended(&engine, now)), (0, None));
+        assert_eq!(
+            (engine.firing_groups().len(), ended(&engine, now)),
+            (0, None)
+        );
     }
 
     #[test]
     fn what_the_router_says_is_a_webhook_with_a_line_for_the_phone() {
         let now = Timestamp::from_secs(1_790_000_000);
-        let lost = [Loss::Corrupt("journal.db.corrupt".into()), Loss::Deleted, Loss::LogDeleted, Loss::Unreadable];
+        let lost = [
+            Loss::Corrupt("journal.db.corrupt".into()),
+            Loss::Deleted,
+            Loss::LogDeleted,
+            Loss::Unreadable,
+        ];
         let said = lost
             .iter()
             .map(|lost| super::lost(now, lost))
             .chain([deleted(now)])
             .chain(not_opened(now, &JournalError::Full));
         for input in said {
-            let Event::Received { webhook, .. } = input.event else { panic!("it can be read") };
+            let Event::Received { webhook, .. } = input.event else {
+                panic!("it can be read")
+            };
             let summary = &webhook.alerts[0].annotations["summary"];
             assert!(summary.chars().count() <= 100, "{summary}");
             assert_eq!(webhook.alerts[0].starts_at, now);

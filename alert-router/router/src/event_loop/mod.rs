@@ -1,12 +1,14 @@
-//! The event loop: one task that processes all events in order, and the only one that changes the engine.
+//! The event loop: one task that processes all events in order, and the only one that changes the
+//! engine.
 //!
-//! It numbers the events, applies them to the engine while the journal's thread writes them, and then answers whoever waits.
-//! Events that arrive during a commit form the next one (group commit). No message can be sent about an event that is not written
-//! yet, because its attempt is a later event.
+//! It numbers the events, applies them to the engine while the journal's thread writes them, and
+//! then answers whoever waits. Events that arrive during a commit form the next one (group commit).
+//! No message can be sent about an event that is not written yet, because its attempt is a later
+//! event.
 //!
-//! If the journal cannot be written, for example because the disk is full, events are applied all the same and their senders
-//! learn that nothing is on the disk. The rows wait in the [`write_backlog`], and the first commit that succeeds contains a
-//! checkpoint of the whole state.
+//! If the journal cannot be written, for example because the disk is full, events are applied all
+//! the same and their senders learn that nothing is on the disk. The rows wait in the
+//! [`write_backlog`], and the first commit that succeeds contains a checkpoint of the whole state.
 
 mod checkpoint;
 mod event_sender;
@@ -90,20 +92,27 @@ impl EventLoop {
         (event_loop, EventSender::new(sender))
     }
 
-    /// Processes what must come first: rows of the replay, events about interrupted attempts, and whether the journal could
-    /// be read.
-    pub async fn begin(&mut self, rows: Vec<Entry>, first: Vec<Event>, opened: Result<Note, JournalError>) {
+    /// Processes what must come first: rows of the replay, events about interrupted attempts, and
+    /// whether the journal could be read.
+    pub async fn begin(
+        &mut self,
+        rows: Vec<Entry>,
+        first: Vec<Event>,
+        opened: Result<Note, JournalError>,
+    ) {
         self.backlog.add(rows);
         match opened {
             Ok(note) => self.noted(note),
             Err(error) => {
                 self.failed(&error);
-                self.own_alerts.extend(journal_alerts::not_opened(self.shared.clock.now(), &error));
+                self.own_alerts
+                    .extend(journal_alerts::not_opened(self.shared.clock.now(), &error));
                 self.startup_buffer = Some(StartupBuffer::default());
             }
         }
         if !first.is_empty() {
-            self.process(first.into_iter().map(QueuedEvent::of).collect()).await;
+            self.process(first.into_iter().map(QueuedEvent::of).collect())
+                .await;
         }
     }
 
@@ -145,14 +154,16 @@ impl EventLoop {
         }
     }
 
-    /// Refuses webhooks about new groups while the table of groups is full, because what is not stored must not be
-    /// acknowledged. The first refusal is an event, so that a person is told.
+    /// Refuses webhooks about new groups while the table of groups is full, because what is not
+    /// stored must not be acknowledged. The first refusal is an event, so that a person is told.
     fn refuse_new_groups(&self, events: Vec<QueuedEvent>) -> Vec<QueuedEvent> {
         let engine = self.shared.engine();
         let (mut accepted, mut known) = (Vec::new(), engine.is_full());
         for queued in events {
             match &queued.event {
-                Event::Received { source, webhook, .. } if !engine.has_room(source, webhook) => {
+                Event::Received {
+                    source, webhook, ..
+                } if !engine.has_room(source, webhook) => {
                     if !std::mem::replace(&mut known, true) {
                         accepted.push(QueuedEvent::of(Event::TableFull));
                     }
@@ -171,7 +182,13 @@ impl EventLoop {
             Event::ClockSet { by_ms } => Some(by_ms),
             _ => None,
         });
-        let at = Timestamp(self.shared.clock.now().0.saturating_add(clock_change.unwrap_or(0)));
+        let at = Timestamp(
+            self.shared
+                .clock
+                .now()
+                .0
+                .saturating_add(clock_change.unwrap_or(0)),
+        );
         let first = self.seq + 1;
         let mut entries = self.due_rows(at);
         for (seq, queued) in (first..).zip(&events) {
@@ -189,12 +206,18 @@ impl EventLoop {
     fn apply(&mut self, events: &[QueuedEvent], at: Timestamp, clock_change: Option<i64>) {
         let mut engine = self.shared.engine();
         // The clock and the times in the engine change in one step, under the lock.
-        clock_change.into_iter().for_each(|by_ms| self.shared.clock.follow(by_ms));
+        clock_change
+            .into_iter()
+            .for_each(|by_ms| self.shared.clock.follow(by_ms));
         for (seq, queued) in (self.seq + 1..).zip(events) {
             let rows = rows::apply(&mut engine, seq, at, &queued.event);
-            self.startup_buffer.iter_mut().for_each(|buffer| buffer.add(at, &queued.event));
+            self.startup_buffer
+                .iter_mut()
+                .for_each(|buffer| buffer.add(at, &queued.event));
             self.shared.metrics.saw(&queued.event);
-            self.shared.metrics.dead_letters(rows.iter().filter(|row| row.is_dead_letter()).count());
+            self.shared
+                .metrics
+                .dead_letters(rows.iter().filter(|row| row.is_dead_letter()).count());
             self.backlog.add(rows);
             self.seq = seq;
         }
@@ -214,14 +237,23 @@ impl EventLoop {
         self.checkpoint.cancel();
         let mut entries = self.backlog.take();
         let body = self.shared.engine().checkpoint();
-        entries.push(Entry::Checkpoint { seq: self.seq, at_ms: at.0, body });
+        entries.push(Entry::Checkpoint {
+            seq: self.seq,
+            at_ms: at.0,
+            body,
+        });
         entries
     }
 
-    /// If the journal could not be read at the start: tries again, and applies what happened since then after it.
+    /// If the journal could not be read at the start: tries again, and applies what happened since
+    /// then after it.
     async fn load_late(&mut self) {
-        let Some(buffer) = &mut self.startup_buffer else { return };
-        let Ok((stored, note)) = self.writer.load(DEADLINE).await else { return };
+        let Some(buffer) = &mut self.startup_buffer else {
+            return;
+        };
+        let Ok((stored, note)) = self.writer.load(DEADLINE).await else {
+            return;
+        };
         let policy = self.shared.engine().policy().clone();
         self.own_alerts.clear();
         if let Some(event) = journal_alerts::opened(&self.shared.engine()) {
@@ -229,12 +261,21 @@ impl EventLoop {
         }
         let (replay, seq) = buffer.append_to(policy, &stored);
         let note = replay.noted(note);
-        info!(events = stored.events.len(), "journal read and replayed after earlier errors");
+        info!(
+            events = stored.events.len(),
+            "journal read and replayed after earlier errors"
+        );
         *self.shared.engine() = replay.engine;
         self.seq = seq;
-        // Only rate limits have no event number. The numbers of the other rows now belong to events of the old journal.
-        let limits = self.backlog.take().into_iter().filter(|row| matches!(row, Entry::Bucket { .. }));
-        self.backlog.add(replay.rows.into_iter().chain(limits).collect());
+        // Only rate limits have no event number. The numbers of the other rows now belong to events
+        // of the old journal.
+        let limits = self
+            .backlog
+            .take()
+            .into_iter()
+            .filter(|row| matches!(row, Entry::Bucket { .. }));
+        self.backlog
+            .add(replay.rows.into_iter().chain(limits).collect());
         self.startup_buffer = None;
         self.noted(note);
         self.shared.announce(self.seq);
@@ -245,14 +286,28 @@ impl EventLoop {
         self.end_commit(commit).await
     }
 
-    fn begin_commit(&mut self, entries: Vec<Entry>) -> Commit<impl Future<Output = Committed> + use<>> {
+    fn begin_commit(
+        &mut self,
+        entries: Vec<Entry>,
+    ) -> Commit<impl Future<Output = Committed> + use<>> {
         let entries = Arc::new(entries);
-        let writing = self.startup_buffer.is_none().then(|| self.writer.begin_commit(entries.clone()));
-        Commit { began: Instant::now(), entries, writing }
+        let writing = self
+            .startup_buffer
+            .is_none()
+            .then(|| self.writer.begin_commit(entries.clone()));
+        Commit {
+            began: Instant::now(),
+            entries,
+            writing,
+        }
     }
 
     async fn end_commit(&mut self, commit: Commit<impl Future<Output = Committed>>) -> Stored {
-        let Commit { began, mut entries, writing } = commit;
+        let Commit {
+            began,
+            mut entries,
+            writing,
+        } = commit;
         let Some(writing) = writing else {
             self.backlog.put_back(Arc::unwrap_or_clone(entries));
             return Stored::InMemory;
@@ -266,7 +321,9 @@ impl EventLoop {
             committed = self.writer.commit(entries.clone()).await;
         }
         if !entries.is_empty() || committed.is_err() {
-            self.shared.metrics.committed(began.elapsed(), committed.as_ref().err());
+            self.shared
+                .metrics
+                .committed(began.elapsed(), committed.as_ref().err());
         }
         match committed {
             Ok(note) => {
@@ -283,7 +340,10 @@ impl EventLoop {
 
     fn succeeded(&mut self, note: Note) {
         if std::mem::take(&mut self.failing) {
-            info!(rows_lost = self.backlog.lost(), "the journal can be written again");
+            info!(
+                rows_lost = self.backlog.lost(),
+                "the journal can be written again"
+            );
             self.timer.checkpointed();
             self.shared.set_journal(|state| state.failing = None);
         }
@@ -297,7 +357,8 @@ impl EventLoop {
                 self.writer.keep_copy();
             }
             self.failing = true;
-            self.own_alerts.push(journal_alerts::lost(self.shared.clock.now(), &lost));
+            self.own_alerts
+                .push(journal_alerts::lost(self.shared.clock.now(), &lost));
         }
         if let Some(bytes) = note.bytes {
             self.shared.set_journal(|state| state.bytes = Some(bytes));
@@ -311,7 +372,8 @@ impl EventLoop {
                 "cannot write the journal, alerts are delivered from memory and their senders get status 503"
             );
         }
-        self.shared.set_journal(|state| state.failing = Some(error.to_string()));
+        self.shared
+            .set_journal(|state| state.failing = Some(error.to_string()));
     }
 
     fn due(&mut self) -> Instant {
@@ -320,24 +382,33 @@ impl EventLoop {
             (true, true) => RETRY,
             (true, false) => self.backlog.due_in().unwrap_or(IDLE),
         };
-        self.timer.due(&self.shared.engine(), self.shared.clock.now(), longest)
+        self.timer
+            .due(&self.shared.engine(), self.shared.clock.now(), longest)
     }
 
-    /// Does what is due because time has passed: the engine's timers, the backlog, checkpoints, retention.
+    /// Does what is due because time has passed: the engine's timers, the backlog, checkpoints,
+    /// retention.
     async fn tick(&mut self) {
         if let Some(by_ms) = self.shared.clock.jump() {
             info!(seconds = by_ms / 1000, "the machine's clock was changed");
-            self.process(vec![QueuedEvent::of(Event::ClockSet { by_ms })]).await;
+            self.process(vec![QueuedEvent::of(Event::ClockSet { by_ms })])
+                .await;
         }
         let mut events = std::mem::take(&mut self.own_alerts);
-        let event = self.timer.fall_due(&self.shared.engine(), self.shared.clock.now());
+        let event = self
+            .timer
+            .fall_due(&self.shared.engine(), self.shared.clock.now());
         events.extend(event.map(QueuedEvent::of));
         if !events.is_empty() {
             self.process(events).await;
         }
         if self.timer.checkpoint_due() && !self.failing {
             // The rows that wait are written with it.
-            self.checkpoint.begin(self.seq, self.shared.clock.now(), self.shared.engine().snapshot());
+            self.checkpoint.begin(
+                self.seq,
+                self.shared.clock.now(),
+                self.shared.engine().snapshot(),
+            );
             self.timer.checkpointed();
         } else {
             self.load_late().await;
@@ -356,7 +427,8 @@ impl EventLoop {
         }
     }
 
-    /// Writes a checkpoint that is ready. The events since its snapshot stay in the log, unless one of them could not be written.
+    /// Writes a checkpoint that is ready. The events since its snapshot stay in the log, unless one
+    /// of them could not be written.
     async fn write_checkpoint(&mut self, row: Option<Entry>) {
         if let Some(row) = row.filter(|_| !self.failing) {
             let mut entries = self.backlog.take();

@@ -8,55 +8,124 @@ use crate::clock::Clock;
 use crate::metrics::Metrics;
 
 fn received(group: &str) -> Event {
-    let alert = Alert { fingerprint: group.into(), starts_at: Timestamp::from_secs(2_000_000_000), ..Alert::default() };
-    let webhook = Webhook { group_key: group.into(), alerts: vec![alert], ..Webhook::default() };
-    Event::Received { source: "am".into(), delivery: DeliveryId(group.into()), webhook: Box::new(webhook) }
+    let alert = Alert {
+        fingerprint: group.into(),
+        starts_at: Timestamp::from_secs(2_000_000_000),
+        ..Alert::default()
+    };
+    let webhook = Webhook {
+        group_key: group.into(),
+        alerts: vec![alert],
+        ..Webhook::default()
+    };
+    Event::Received {
+        source: "am".into(),
+        delivery: DeliveryId(group.into()),
+        webhook: Box::new(webhook),
+    }
 }
 
 /// What is not kept is not acknowledged: the sender must try again.
 #[tokio::test]
 async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
-    let bounds = Bounds { groups: 1, ..Bounds::default() };
+    let bounds = Bounds {
+        groups: 1,
+        ..Bounds::default()
+    };
     let targets = BTreeMap::from([(TargetName("phone".into()), Target::default())]);
-    let engine = Engine::new(Policy { bounds, targets, ..Policy::default() });
+    let engine = Engine::new(Policy {
+        bounds,
+        targets,
+        ..Policy::default()
+    });
     let configured = engine.configured();
-    let shared = Shared::new(engine, Clock::start(0), Metrics::new().expect("the table is sound"));
+    let shared = Shared::new(
+        engine,
+        Clock::start(0),
+        Metrics::new().expect("the table is sound"),
+    );
     let folder = TempDir::new().expect("a folder");
     let writer = Writer::start(folder.path()).expect("a thread");
-    let keep = Keep { raw_ms: i64::MAX, ledger_ms: i64::MAX, bytes: u64::MAX };
+    let keep = Keep {
+        raw_ms: i64::MAX,
+        ledger_ms: i64::MAX,
+        bytes: u64::MAX,
+    };
     let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, 0, keep);
-    event_loop.begin(Vec::new(), vec![configured], Ok(Note::default())).await;
+    event_loop
+        .begin(Vec::new(), vec![configured], Ok(Note::default()))
+        .await;
     let (_end, ended) = watch::channel(false);
     let running = tokio::spawn(event_loop.run(ended));
-    for (group, kept) in [("a", Stored::OnDisk), ("b", Stored::Refused), ("c", Stored::Refused), ("a", Stored::OnDisk)]
-    {
-        assert_eq!(events.submit_webhook(received(group), None).await, Ok(kept), "{group}");
+    for (group, kept) in [
+        ("a", Stored::OnDisk),
+        ("b", Stored::Refused),
+        ("c", Stored::Refused),
+        ("a", Stored::OnDisk),
+    ] {
+        assert_eq!(
+            events.submit_webhook(received(group), None).await,
+            Ok(kept),
+            "{group}"
+        );
     }
-    assert!(shared.engine().firing_groups().iter().any(|trouble| trouble.line.contains("router is full")));
+    assert!(
+        shared
+            .engine()
+            .firing_groups()
+            .iter()
+            .any(|trouble| trouble.line.contains("router is full"))
+    );
     drop(events);
     running.await.expect("it ends");
 }
 
-/// The journal is read as after a kill. An older checkpoint in the place of a newer one would lose the events between them.
+/// The journal is read as after a kill. An older checkpoint in the place of a newer one would lose
+/// the events between them.
 #[tokio::test]
 async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
     for is_overtaken in [false, true] {
-        let shared = Shared::new(Engine::new(Policy::default()), Clock::start(0), Metrics::new().expect("it is sound"));
+        let shared = Shared::new(
+            Engine::new(Policy::default()),
+            Clock::start(0),
+            Metrics::new().expect("it is sound"),
+        );
         let folder = TempDir::new().expect("a folder");
-        let keep = Keep { raw_ms: i64::MAX, ledger_ms: i64::MAX, bytes: u64::MAX };
-        let (mut event_loop, _events) = EventLoop::new(shared.clone(), Writer::start(folder.path()).unwrap(), 0, keep);
+        let keep = Keep {
+            raw_ms: i64::MAX,
+            ledger_ms: i64::MAX,
+            bytes: u64::MAX,
+        };
+        let (mut event_loop, _events) = EventLoop::new(
+            shared.clone(),
+            Writer::start(folder.path()).unwrap(),
+            0,
+            keep,
+        );
         let webhook = |group: &str| {
-            let raw = bytes::Bytes::from(format!(r#"{{"groupKey":"{group}","alerts":[{{"fingerprint":"{group}"}}]}}"#));
+            let raw = bytes::Bytes::from(format!(
+                r#"{{"groupKey":"{group}","alerts":[{{"fingerprint":"{group}"}}]}}"#
+            ));
             let webhook = Box::new(gjallarhorn_engine::parse(&raw, &Default::default()).unwrap());
             vec![QueuedEvent::with_bytes(
-                Event::Received { source: "am".into(), delivery: DeliveryId::default(), webhook },
+                Event::Received {
+                    source: "am".into(),
+                    delivery: DeliveryId::default(),
+                    webhook,
+                },
                 raw,
             )]
         };
         let configured = shared.engine().configured();
-        event_loop.begin(Vec::new(), vec![configured], Ok(Note::default())).await;
+        event_loop
+            .begin(Vec::new(), vec![configured], Ok(Note::default()))
+            .await;
         event_loop.process(webhook("before")).await;
-        event_loop.checkpoint.begin(event_loop.seq, shared.clock.now(), shared.engine().snapshot());
+        event_loop.checkpoint.begin(
+            event_loop.seq,
+            shared.clock.now(),
+            shared.engine().snapshot(),
+        );
         event_loop.process(webhook("meanwhile")).await;
         event_loop.failing = is_overtaken;
         event_loop.process(webhook("after")).await;
@@ -64,11 +133,21 @@ async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
         if let Ok(row) = tokio::time::timeout(patience, event_loop.checkpoint.finished()).await {
             event_loop.write_checkpoint(row).await;
         }
-        let (stored, _) = event_loop.writer.load(Duration::from_secs(60)).await.unwrap();
-        assert_eq!(stored.checkpoint.as_ref().map(|(seq, _)| *seq), Some(if is_overtaken { 3 } else { 2 }));
+        let (stored, _) = event_loop
+            .writer
+            .load(Duration::from_secs(60))
+            .await
+            .unwrap();
+        assert_eq!(
+            stored.checkpoint.as_ref().map(|(seq, _)| *seq),
+            Some(if is_overtaken { 3 } else { 2 })
+        );
         let replay = crate::replay::Replay::of(Policy::default(), &stored);
         assert_eq!(
-            (replay.engine.firing_groups().len(), replay.engine.checkpoint()),
+            (
+                replay.engine.firing_groups().len(),
+                replay.engine.checkpoint()
+            ),
             (3, shared.engine().checkpoint())
         );
     }

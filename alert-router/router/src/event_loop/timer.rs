@@ -1,4 +1,5 @@
-//! When the event loop must act because time has passed: the engine's timers, checkpoints, retention.
+//! When the event loop must act because time has passed: the engine's timers, checkpoints,
+//! retention.
 
 use std::time::Duration;
 
@@ -7,7 +8,8 @@ use tokio::time::Instant;
 
 use crate::journal::retention::Keep;
 
-/// After this many events a checkpoint replaces the log, but not more often than [`CHECKPOINT_PAUSE`].
+/// After this many events a checkpoint replaces the log, but not more often than
+/// [`CHECKPOINT_PAUSE`].
 const LONG_LOG: usize = 2_000;
 const CHECKPOINT_PAUSE: Duration = Duration::from_secs(30);
 /// After this time a checkpoint replaces any log.
@@ -31,7 +33,14 @@ impl Timer {
     #[must_use]
     pub(super) fn new(keep: Keep) -> Self {
         let now = Instant::now();
-        Timer { keep, events: 0, touched: true, promised: None, checkpoint: now, prune: now }
+        Timer {
+            keep,
+            events: 0,
+            touched: true,
+            promised: None,
+            checkpoint: now,
+            prune: now,
+        }
     }
 
     /// Events were added to the log.
@@ -62,21 +71,29 @@ impl Timer {
         Some(self.keep)
     }
 
-    /// When to ask [`Timer::fall_due`] again: when the engine wants it, but after `longest` at the latest.
+    /// When to ask [`Timer::fall_due`] again: when the engine wants it, but after `longest` at the
+    /// latest.
     #[must_use]
     pub(super) fn due(&mut self, engine: &Engine, now: Timestamp, longest: Duration) -> Instant {
         let wake = engine.wake_at().map(|at| at.since(now));
         // At least 100 ms, so that a time in the past cannot cause a busy loop.
-        let wait = wake.map_or(longest, |wait| wait.max(Duration::from_millis(100)).min(longest));
+        let wait = wake.map_or(longest, |wait| {
+            wait.max(Duration::from_millis(100)).min(longest)
+        });
         let due = Instant::now() + wait;
-        *self.promised.insert(self.promised.map_or(due, |promised| promised.min(due)))
+        *self
+            .promised
+            .insert(self.promised.map_or(due, |promised| promised.min(due)))
     }
 
     /// The event for the engine, if one of its timers has expired.
     #[must_use]
     pub(super) fn fall_due(&mut self, engine: &Engine, now: Timestamp) -> Option<Event> {
         self.promised = None;
-        engine.wake_at().filter(|at| *at <= now).map(|_| Event::Clock)
+        engine
+            .wake_at()
+            .filter(|at| *at <= now)
+            .map(|_| Event::Clock)
     }
 }
 
@@ -87,7 +104,11 @@ mod tests {
     use super::*;
 
     fn timer() -> Timer {
-        Timer::new(Keep { raw_ms: 1, ledger_ms: 1, bytes: 1 })
+        Timer::new(Keep {
+            raw_ms: 1,
+            ledger_ms: 1,
+            bytes: 1,
+        })
     }
 
     #[tokio::test]
@@ -97,8 +118,14 @@ mod tests {
         let (now, hour) = (Timestamp::from_secs(2), Duration::from_secs(3600));
         let promised = timer.due(&engine, now, hour);
         assert_eq!(timer.due(&engine, now, hour), promised);
-        assert!(timer.due(&engine, now, Duration::from_secs(1)) < promised, "but it may come sooner");
+        assert!(
+            timer.due(&engine, now, Duration::from_secs(1)) < promised,
+            "but it may come sooner"
+        );
         assert_eq!(timer.fall_due(&engine, now), None);
-        assert!(timer.due(&engine, now, hour) >= promised, "once it was looked at, the next time counts");
+        assert!(
+            timer.due(&engine, now, hour) >= promised,
+            "once it was looked at, the next time counts"
+        );
     }
 }

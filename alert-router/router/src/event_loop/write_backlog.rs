@@ -1,11 +1,12 @@
 //! What waits for the journal: rows to be written, and events that arrive before it could be read.
 //!
-//! Rows of the ledger are written many at a time, and all rows wait while the disk cannot be written. The backlog is bounded,
-//! so that a full disk does not fill the memory.
+//! Rows of the ledger are written many at a time, and all rows wait while the disk cannot be
+//! written. The backlog is bounded, so that a full disk does not fill the memory.
 //!
-//! A journal that cannot be read at the start may contain alerts that were acknowledged and never sent. Until it can be read,
-//! events are buffered here; then the journal is replayed, and they are applied after it. Attempts are left out, because their
-//! numbers may already be used in the journal. What was sent in the meantime is therefore sent once more.
+//! A journal that cannot be read at the start may contain alerts that were acknowledged and never
+//! sent. Until it can be read, events are buffered here; then the journal is replayed, and they are
+//! applied after it. Attempts are left out, because their numbers may already be used in the
+//! journal. What was sent in the meantime is therefore sent once more.
 
 use std::time::Duration;
 
@@ -16,10 +17,11 @@ use crate::journal::rows;
 use crate::journal::{Entry, StoredState};
 use crate::replay::Replay;
 
-/// How long a row may wait; `explain` does not show what is younger. Each write costs an SD card about 12 KiB.
+/// How long a row may wait; `explain` does not show what is younger. Each write costs an SD card
+/// about 12 KiB.
 const WAIT: Duration = Duration::from_secs(10);
-/// From this many bytes on the rows do not wait, so that no commit becomes too long. With fewer, nearly each row would
-/// write a page of each of the ledger's indexes.
+/// From this many bytes on the rows do not wait, so that no commit becomes too long. With fewer,
+/// nearly each row would write a page of each of the ledger's indexes.
 const MANY: usize = 1 << 20;
 /// The most bytes that are kept.
 const MOST: usize = 4 << 20;
@@ -35,7 +37,8 @@ pub(super) struct WriteBacklog {
 }
 
 impl WriteBacklog {
-    /// Adds rows. Those without room are counted and dropped: the ledger has a gap then, but no alert is lost.
+    /// Adds rows. Those without room are counted and dropped: the ledger has a gap then, but no
+    /// alert is lost.
     pub(super) fn add(&mut self, rows: Vec<Entry>) {
         for row in rows {
             let weight = row.weight();
@@ -49,10 +52,14 @@ impl WriteBacklog {
         }
     }
 
-    /// Adds the rows of a failed commit. Events and checkpoints are left out, because the next checkpoint contains them.
+    /// Adds the rows of a failed commit. Events and checkpoints are left out, because the next
+    /// checkpoint contains them.
     pub(super) fn put_back(&mut self, mut rows: Vec<Entry>) {
         rows.retain(|row| {
-            !matches!(row, Entry::Event { .. } | Entry::Checkpoint { .. } | Entry::PackedCheckpoint { .. })
+            !matches!(
+                row,
+                Entry::Event { .. } | Entry::Checkpoint { .. } | Entry::PackedCheckpoint { .. }
+            )
         });
         let newer = self.take();
         self.add(rows);
@@ -68,7 +75,11 @@ impl WriteBacklog {
     /// How soon the rows should be written; `None` if there are none.
     #[must_use]
     pub(super) fn due_in(&self) -> Option<Duration> {
-        let wait = if self.weight < MANY { WAIT } else { Duration::ZERO };
+        let wait = if self.weight < MANY {
+            WAIT
+        } else {
+            Duration::ZERO
+        };
         self.since.map(|since| wait.saturating_sub(since.elapsed()))
     }
 
@@ -91,22 +102,35 @@ pub(super) struct StartupBuffer {
 impl StartupBuffer {
     /// Adds an event.
     pub(super) fn add(&mut self, at: Timestamp, event: &Event) {
-        let attempt = matches!(event, Event::Started { .. } | Event::Answered { .. } | Event::Interrupted { .. });
+        let attempt = matches!(
+            event,
+            Event::Started { .. } | Event::Answered { .. } | Event::Interrupted { .. }
+        );
         if !attempt && self.events.len() < MOST_EVENTS {
             self.events.push((at, event.clone()));
         }
     }
 
-    /// Replays the journal and applies the buffered events after it. The second value is the number of the last event.
+    /// Replays the journal and applies the buffered events after it. The second value is the number
+    /// of the last event.
     pub(super) fn append_to(&self, policy: Policy, stored: &StoredState) -> (Replay, u64) {
         let mut replay = Replay::of(policy, stored);
         let mut seq = stored.last_seq();
-        let first = self.events.first().map_or(Timestamp(stored.newest_ms), |(at, _)| *at);
-        let interrupted = replay.engine.in_flight().into_iter().map(|attempt| (first, Event::Interrupted { attempt }));
+        let first = self
+            .events
+            .first()
+            .map_or(Timestamp(stored.newest_ms), |(at, _)| *at);
+        let interrupted = replay
+            .engine
+            .in_flight()
+            .into_iter()
+            .map(|attempt| (first, Event::Interrupted { attempt }));
         let interrupted: Vec<_> = interrupted.collect();
         for (at, event) in interrupted.iter().chain(&self.events) {
             seq += 1;
-            replay.rows.extend(rows::apply(&mut replay.engine, seq, *at, event));
+            replay
+                .rows
+                .extend(rows::apply(&mut replay.engine, seq, *at, event));
         }
         (replay, seq)
     }
@@ -119,14 +143,25 @@ mod tests {
     use super::*;
 
     fn webhook(seq: u64, size: usize) -> Entry {
-        Entry::Webhook { seq, at_ms: 0, delivery: String::new(), source: String::new(), body: vec![0; size] }
+        Entry::Webhook {
+            seq,
+            at_ms: 0,
+            delivery: String::new(),
+            source: String::new(),
+            body: vec![0; size],
+        }
     }
 
     #[test]
     fn a_failed_commit_comes_back_before_what_followed_without_its_events() {
         let mut backlog = WriteBacklog::default();
         backlog.add(vec![webhook(2, 1)]);
-        let event = Entry::Event { seq: 1, at_ms: 0, kind: "clock", body: vec![] };
+        let event = Entry::Event {
+            seq: 1,
+            at_ms: 0,
+            kind: "clock",
+            body: vec![],
+        };
         backlog.put_back(vec![event, webhook(1, 1)]);
         assert_eq!(backlog.take(), [webhook(1, 1), webhook(2, 1)]);
     }
@@ -164,11 +199,17 @@ mod tests {
     fn the_old_log_comes_first_and_what_happened_since_follows() {
         let mut old = Engine::new(Policy::default());
         old.apply(Timestamp(1), &received("old"));
-        let stored = StoredState { checkpoint: Some((1, old.checkpoint())), ..StoredState::default() };
+        let stored = StoredState {
+            checkpoint: Some((1, old.checkpoint())),
+            ..StoredState::default()
+        };
         let mut buffer = StartupBuffer::default();
         buffer.add(Timestamp(5), &received("new"));
         let (Replay { engine, .. }, seq) = buffer.append_to(Policy::default(), &stored);
         assert_eq!(seq, 2);
-        assert_eq!(engine.senders().map(|(name, _)| name).collect::<Vec<_>>(), ["new", "old"]);
+        assert_eq!(
+            engine.senders().map(|(name, _)| name).collect::<Vec<_>>(),
+            ["new", "old"]
+        );
     }
 }

@@ -10,8 +10,13 @@ const STYLE: &str = include_str!("style.css");
 pub const AGAIN: Option<&str> = Some("10");
 
 /// The pages in the menu.
-const MENU: [(&str, &str); 5] =
-    [("/", "Status"), ("/wall", "Wall"), ("/history", "History"), ("/preview", "Preview"), ("/runbooks", "Runbooks")];
+const MENU: [(&str, &str); 5] = [
+    ("/", "Status"),
+    ("/wall", "Wall"),
+    ("/history", "History"),
+    ("/preview", "Preview"),
+    ("/runbooks", "Runbooks"),
+];
 
 /// The path of the signed links; what was signed and the signature follow.
 pub const ACTIONS_PATH: &str = "/act";
@@ -27,11 +32,17 @@ struct Frame<'a> {
     body: &'a str,
 }
 
-/// A whole page around `body`, the HTML of a template. `here` is the path, to mark it in the menu. `refresh` is the content of the tag
-/// of this name, and is not escaped.
+/// A whole page around `body`, the HTML of a template. `here` is the path, to mark it in the menu.
+/// `refresh` is the content of the tag of this name, and is not escaped.
 #[must_use]
 pub fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> String {
-    Frame { title, here, refresh, body }.to_string()
+    Frame {
+        title,
+        here,
+        refresh,
+        body,
+    }
+    .to_string()
 }
 
 /// `html` with links that do nothing in place of the signed ones.
@@ -41,11 +52,19 @@ pub(crate) fn without_signatures(html: &str) -> String {
         let start = format!("{ACTIONS_PATH}/{word}/");
         let mut parts = html.split(&start);
         let first = parts.next().unwrap_or_default();
-        let rest =
-            parts.map(|part| part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/'));
-        std::iter::once(first).chain(rest).collect::<Vec<_>>().join(EXAMPLE)
+        let rest = parts.map(|part| {
+            part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/')
+        });
+        std::iter::once(first)
+            .chain(rest)
+            .collect::<Vec<_>>()
+            .join(EXAMPLE)
     };
-    Action::WITH_CLOSE.map(Action::word).into_iter().chain([ActionLinks::PAGE_WORD]).fold(html.to_owned(), unsigned)
+    Action::WITH_CLOSE
+        .map(Action::word)
+        .into_iter()
+        .chain([ActionLinks::PAGE_WORD])
+        .fold(html.to_owned(), unsigned)
 }
 
 /// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.

@@ -16,24 +16,54 @@ pub(super) struct Scale {
 impl Scale {
     /// An axis with round numbers that includes all values. Bytes begin at zero.
     pub(super) fn of(values: impl Iterator<Item = f64>, unit: &'static str) -> Scale {
-        let (low, high) = values.fold((f64::MAX, f64::MIN), |(low, high), value| (low.min(value), high.max(value)));
+        let (low, high) = values.fold((f64::MAX, f64::MIN), |(low, high), value| {
+            (low.min(value), high.max(value))
+        });
         let (low, high) = if low > high { (0.0, 1.0) } else { (low, high) };
         let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"]
             .into_iter()
             .zip(0..)
             .map(|(unit, power)| (unit, 1024_f64.powi(power)));
-        let bytes = units.take_while(|(_, divisor)| unit == "B" && *divisor <= high.max(1.0)).last();
+        let bytes = units
+            .take_while(|(_, divisor)| unit == "B" && *divisor <= high.max(1.0))
+            .last();
         let (unit, divisor) = bytes.unwrap_or((unit, 1.0));
-        let (low, high) = (if bytes.is_some() { low.min(0.0) } else { low / divisor }, high / divisor);
+        let (low, high) = (
+            if bytes.is_some() {
+                low.min(0.0)
+            } else {
+                low / divisor
+            },
+            high / divisor,
+        );
         // A line should not lie on the edge, and a flat one needs a range too.
-        let margin = ((high - low) * 0.06).max(high.abs() * 0.005).max(if high == 0.0 { 1.0 } else { 0.001 });
-        let low = if low >= 0.0 { (low - margin).max(0.0) } else { low - margin };
-        let high = if unit == "%" && high <= 100.0 { (high + margin).min(100.0) } else { high + margin };
+        let margin = ((high - low) * 0.06)
+            .max(high.abs() * 0.005)
+            .max(if high == 0.0 { 1.0 } else { 0.001 });
+        let low = if low >= 0.0 {
+            (low - margin).max(0.0)
+        } else {
+            low - margin
+        };
+        let high = if unit == "%" && high <= 100.0 {
+            (high + margin).min(100.0)
+        } else {
+            high + margin
+        };
         let power = 10_f64.powf(((high - low) / 5.0).log10().floor());
         let steps = [1.0, 2.0, 5.0].map(|factor| factor * power);
-        let step = steps.into_iter().find(|step| (high - low) / step <= 5.0).unwrap_or(10.0 * power);
+        let step = steps
+            .into_iter()
+            .find(|step| (high - low) / step <= 5.0)
+            .unwrap_or(10.0 * power);
         let low = (low / step).floor() * step;
-        Scale { low, step, steps: (((high - low) / step).ceil() as u32).clamp(1, 8), divisor, unit }
+        Scale {
+            low,
+            step,
+            steps: (((high - low) / step).ceil() as u32).clamp(1, 8),
+            divisor,
+            unit,
+        }
     }
 
     /// How far up a value is, from 0 to 1.
@@ -52,7 +82,13 @@ impl Scale {
     pub(super) fn words(&self, value: f64) -> String {
         let value = value / self.divisor;
         let decimals = if value.abs() < 10.0 { 2 } else { 1 };
-        format!("{} {}", format!("{value:.decimals$}").trim_end_matches('0').trim_end_matches('.'), self.unit)
+        format!(
+            "{} {}",
+            format!("{value:.decimals$}")
+                .trim_end_matches('0')
+                .trim_end_matches('.'),
+            self.unit
+        )
     }
 }
 
@@ -68,11 +104,17 @@ pub(super) fn time_ticks(start: i64, end: i64, zone: &TimeZone) -> Vec<(i64, Str
         _ => (1440, 3, "%-d %b"),
     };
     let tick = |at: i64| {
-        let local = jiff::Timestamp::from_second(at).ok()?.to_zoned_datetime(zone.clone());
+        let local = jiff::Timestamp::from_second(at)
+            .ok()?
+            .to_zoned_datetime(zone.clone());
         let is_round = (i32::from(local.hour()) * 60 + i32::from(local.minute())) % minutes == 0;
         is_round.then(|| (at, local.strftime(format).to_string()))
     };
-    (start / QUARTER + 1..=end / QUARTER).rev().filter_map(|quarter| tick(quarter * QUARTER)).step_by(days).collect()
+    (start / QUARTER + 1..=end / QUARTER)
+        .rev()
+        .filter_map(|quarter| tick(quarter * QUARTER))
+        .step_by(days)
+        .collect()
 }
 
 #[cfg(test)]
@@ -89,7 +131,14 @@ mod tests {
             (&[4e9, 1_610_612_736.0], "B", "0 1 2 3 4", "1.5 GiB"),
         ] {
             let scale = Scale::of(values.iter().copied(), unit);
-            assert_eq!(scale.ticks().map(|(_, label)| label).collect::<Vec<_>>().join(" "), labels);
+            assert_eq!(
+                scale
+                    .ticks()
+                    .map(|(_, label)| label)
+                    .collect::<Vec<_>>()
+                    .join(" "),
+                labels
+            );
             assert_eq!(scale.words(values[values.len() - 1]), last);
         }
     }

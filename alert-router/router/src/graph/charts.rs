@@ -1,5 +1,5 @@
-//! Which alerts have a graph, and its queries. Nothing of a webhook gets into a query but the values of the named labels, quoted, and
-//! numbers.
+//! Which alerts have a graph, and its queries. Nothing of a webhook gets into a query but the
+//! values of the named labels, quoted, and numbers.
 
 use gjallarhorn_engine::GraphSubject;
 
@@ -8,7 +8,8 @@ const DAY: i64 = 24 * HOUR;
 /// The longest value of a label in a query.
 const MAX_LABEL: usize = 512;
 
-/// The graph of some alerts. In its queries `@` stands for the matchers of `labels`, and `${name}` for a number of the alert's rule.
+/// The graph of some alerts. In its queries `@` stands for the matchers of `labels`, and `${name}`
+/// for a number of the alert's rule.
 #[derive(Debug)]
 pub struct Chart {
     /// The names of the alerts.
@@ -76,7 +77,11 @@ const BACKUP: Chart = Chart {
 /// All graphs.
 pub static CHARTS: [Chart; 21] = [
     CPU,
-    Chart { alerts: &["PiHot"], threshold: "${celsius}", ..CPU },
+    Chart {
+        alerts: &["PiHot"],
+        threshold: "${celsius}",
+        ..CPU
+    },
     Chart {
         alerts: &["PiTooHot"],
         threshold: r#"min(rpi_temperature_limit_celsius{@,limit="throttle_hard"}) - 1
@@ -104,7 +109,11 @@ pub static CHARTS: [Chart; 21] = [
     },
     SUPPLY,
     // The firmware has this threshold.
-    Chart { alerts: &["PiUnderVoltage"], threshold: "4.63", ..SUPPLY },
+    Chart {
+        alerts: &["PiUnderVoltage"],
+        threshold: "4.63",
+        ..SUPPLY
+    },
     Chart {
         alerts: &["PiRtcCellLow"],
         title: "Voltage of the clock's battery",
@@ -122,7 +131,11 @@ pub static CHARTS: [Chart; 21] = [
         threshold: "",
     },
     POOL,
-    Chart { alerts: &["ZfsPoolFull"], seconds: 2 * DAY, ..POOL },
+    Chart {
+        alerts: &["ZfsPoolFull"],
+        seconds: 2 * DAY,
+        ..POOL
+    },
     Chart {
         alerts: &["ZfsQuotaNearlyFull"],
         title: "Quota used",
@@ -175,7 +188,11 @@ pub static CHARTS: [Chart; 21] = [
         ..BACKUP
     },
     BACKUP,
-    Chart { alerts: &["BackupEmpty"], threshold: "", ..BACKUP },
+    Chart {
+        alerts: &["BackupEmpty"],
+        threshold: "",
+        ..BACKUP
+    },
 ];
 
 /// The queries of one graph.
@@ -191,27 +208,44 @@ pub struct Queries {
 #[must_use]
 pub fn find(subject: &GraphSubject) -> Option<(&'static Chart, Queries)> {
     let name = subject.labels.get("alertname")?;
-    let chart = CHARTS.iter().find(|chart| chart.alerts.contains(&name.as_str()))?;
+    let chart = CHARTS
+        .iter()
+        .find(|chart| chart.alerts.contains(&name.as_str()))?;
     subject.labels.get(*chart.labels.first()?)?;
     let matcher = |label: &&str| {
         let value = subject.labels.get(*label).map_or("", String::as_str);
         // A string of JSON is one of PromQL too.
         (value.len() <= MAX_LABEL).then(|| format!("{label}={}", serde_json::Value::from(value)))
     };
-    let matchers = chart.labels.iter().map(matcher).collect::<Option<Vec<_>>>()?.join(",");
+    let matchers = chart
+        .labels
+        .iter()
+        .map(matcher)
+        .collect::<Option<Vec<_>>>()?
+        .join(",");
     // The numbers come first, so that nothing in a label is taken for one.
-    let threshold = with_numbers(chart.threshold, name, &subject.numbers).filter(|query| !query.is_empty());
+    let threshold =
+        with_numbers(chart.threshold, name, &subject.numbers).filter(|query| !query.is_empty());
     let select = |query: &str| query.replace('@', &matchers);
-    Some((chart, Queries { value: select(chart.value), threshold: threshold.as_deref().map(select) }))
+    Some((
+        chart,
+        Queries {
+            value: select(chart.value),
+            threshold: threshold.as_deref().map(select),
+        },
+    ))
 }
 
-/// Fills in the numbers that the alert names. Only a rule with the user's settings does, so the others are those of the shipped rule.
+/// Fills in the numbers that the alert names. Only a rule with the user's settings does, so the
+/// others are those of the shipped rule.
 fn with_numbers(query: &str, alert: &str, numbers: &str) -> Option<String> {
-    let number =
-        |name: &str| match numbers.split_whitespace().find_map(|pair| pair.strip_prefix(name)?.strip_prefix('=')) {
-            Some(own) => own.parse::<f64>().ok().filter(|number| number.is_finite()),
-            None => crate::alerts::default_number(alert, name),
-        };
+    let number = |name: &str| match numbers
+        .split_whitespace()
+        .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
+    {
+        Some(own) => own.parse::<f64>().ok().filter(|number| number.is_finite()),
+        None => crate::alerts::default_number(alert, name),
+    };
     let mut parts = query.split("${");
     let first = parts.next()?.to_owned();
     parts.try_fold(first, |query, part| {
@@ -225,31 +259,60 @@ mod tests {
     use super::*;
 
     fn queries(name: &str, instance: &str, numbers: &str) -> Option<Queries> {
-        let labels =
-            [("alertname", name), ("instance", instance), ("ups", "a"), ("job", "a"), ("persistentvolumeclaim", "a")];
-        let labels = labels.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-        find(&GraphSubject { labels, numbers: numbers.into() }).map(|(_, queries)| queries)
+        let labels = [
+            ("alertname", name),
+            ("instance", instance),
+            ("ups", "a"),
+            ("job", "a"),
+            ("persistentvolumeclaim", "a"),
+        ];
+        let labels = labels
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .into();
+        find(&GraphSubject {
+            labels,
+            numbers: numbers.into(),
+        })
+        .map(|(_, queries)| queries)
     }
 
     #[test]
     fn the_threshold_is_the_users_or_the_shipped_one_and_never_a_query() {
-        let threshold = |numbers| queries("ZfsPoolCapacity", "odin", numbers).unwrap().threshold;
+        let threshold = |numbers| {
+            queries("ZfsPoolCapacity", "odin", numbers)
+                .unwrap()
+                .threshold
+        };
         assert_eq!(threshold("").as_deref(), Some("(90)"));
-        assert_eq!(threshold("percent_free=1 percent=93.5").as_deref(), Some("(93.5)"));
-        assert_eq!((threshold("percent=sum(up)"), threshold("percent=NaN")), (None, None));
+        assert_eq!(
+            threshold("percent_free=1 percent=93.5").as_deref(),
+            Some("(93.5)")
+        );
+        assert_eq!(
+            (threshold("percent=sum(up)"), threshold("percent=NaN")),
+            (None, None)
+        );
         assert_eq!(queries("NodeSwapOn", "odin", ""), None);
     }
 
     #[test]
     fn every_threshold_has_its_numbers_in_the_shipped_rules() {
         for chart in CHARTS.iter().filter(|chart| !chart.threshold.is_empty()) {
-            assert!(chart.alerts.iter().all(|name| queries(name, "a", "").unwrap().threshold.is_some()), "{chart:?}");
+            assert!(
+                chart
+                    .alerts
+                    .iter()
+                    .all(|name| queries(name, "a", "").unwrap().threshold.is_some()),
+                "{chart:?}"
+            );
         }
     }
 
     #[test]
     fn a_label_stays_one_string() {
-        let value = queries("PiHot", "a\"} or up{b=\"\\@${celsius}\n", "").unwrap().value;
+        let value = queries("PiHot", "a\"} or up{b=\"\\@${celsius}\n", "")
+            .unwrap()
+            .value;
         assert_eq!(
             value,
             r#"max(rpi_temperature_celsius{instance="a\"} or up{b=\"\\@${celsius}\n",sensor=~"soc|soc_kernel"})"#

@@ -1,4 +1,5 @@
-//! Draws a graph with embedded-graphics, whose fonts are in the program, and encodes it as a PNG with a palette.
+//! Draws a graph with embedded-graphics, whose fonts are in the program, and encodes it as a PNG
+//! with a palette.
 
 use embedded_graphics::framebuffer::{Framebuffer, buffer_size};
 use embedded_graphics::mono_font::MonoTextStyle;
@@ -23,8 +24,15 @@ const TOP: i32 = 44;
 const BOTTOM: i32 = HEIGHT as i32 - 58;
 
 /// The "grey values" of the canvas are places in this palette.
-const PALETTE: [[u8; 3]; 7] =
-    [[255, 255, 255], [28, 29, 33], [90, 95, 105], [216, 218, 222], [234, 235, 238], [11, 87, 208], [198, 40, 40]];
+const PALETTE: [[u8; 3]; 7] = [
+    [255, 255, 255],
+    [28, 29, 33],
+    [90, 95, 105],
+    [216, 218, 222],
+    [234, 235, 238],
+    [11, 87, 208],
+    [198, 40, 40],
+];
 const INK: Gray4 = Gray4::new(1);
 const SOFT: Gray4 = Gray4::new(2);
 const GRID: Gray4 = Gray4::new(3);
@@ -32,7 +40,8 @@ const GAP: Gray4 = Gray4::new(4);
 const VALUE: Gray4 = Gray4::new(5);
 const THRESHOLD: Gray4 = Gray4::new(6);
 
-type Canvas = Framebuffer<Gray4, RawU4, LittleEndian, WIDTH, HEIGHT, { buffer_size::<Gray4>(WIDTH, HEIGHT) }>;
+type Canvas =
+    Framebuffer<Gray4, RawU4, LittleEndian, WIDTH, HEIGHT, { buffer_size::<Gray4>(WIDTH, HEIGHT) }>;
 
 /// What a graph shows. Times are seconds since 1970.
 #[derive(Clone, Debug, PartialEq)]
@@ -65,7 +74,9 @@ impl Course {
 pub(super) fn png(course: &Course, zone: &TimeZone) -> Result<Vec<u8>, lodepng::Error> {
     let mut encoder = lodepng::Encoder::new();
     encoder.set_auto_convert(false);
-    encoder.set_palette(&PALETTE.map(|[red, green, blue]| lodepng::RGBA::new(red, green, blue, 255)))?;
+    encoder.set_palette(
+        &PALETTE.map(|[red, green, blue]| lodepng::RGBA::new(red, green, blue, 255)),
+    )?;
     encoder.info_raw_mut().try_set_bitdepth(4)?;
     encoder.info_png_mut().color.try_set_bitdepth(4)?;
     encoder.encode(paint(course, zone).data(), WIDTH, HEIGHT)
@@ -73,7 +84,15 @@ pub(super) fn png(course: &Course, zone: &TimeZone) -> Result<Vec<u8>, lodepng::
 
 fn paint(course: &Course, zone: &TimeZone) -> Box<Canvas> {
     let mut canvas = Box::new(Canvas::new());
-    let scale = Scale::of(course.values.iter().flatten().copied().chain(course.threshold), course.unit);
+    let scale = Scale::of(
+        course
+            .values
+            .iter()
+            .flatten()
+            .copied()
+            .chain(course.threshold),
+        course.unit,
+    );
     let y = |value: f64| BOTTOM - (scale.share(value) * f64::from(BOTTOM - TOP)).round() as i32;
     for at in (0..course.values.len()).filter(|at| course.values[*at].is_none()) {
         let [from, to] = [-1, 1].map(|side| course.x(course.time(at) + side * course.step / 2));
@@ -81,26 +100,47 @@ fn paint(course: &Course, zone: &TimeZone) -> Box<Canvas> {
     }
     for (value, label) in scale.ticks() {
         fill(&mut canvas, (LEFT, y(value)), (RIGHT, y(value)), GRID);
-        write(&mut canvas, &label, (LEFT - 8, y(value)), Alignment::Right, SOFT);
+        write(
+            &mut canvas,
+            &label,
+            (LEFT - 8, y(value)),
+            Alignment::Right,
+            SOFT,
+        );
     }
     for (time, label) in time_ticks(course.start, course.end(), zone) {
         let (x, half) = (course.x(time), 5 * label.len() as i32);
         fill(&mut canvas, (x, TOP), (x, BOTTOM + 4), GRID);
         if x + half < WIDTH as i32 {
-            write(&mut canvas, &label, (x, BOTTOM + 17), Alignment::Center, SOFT);
+            write(
+                &mut canvas,
+                &label,
+                (x, BOTTOM + 17),
+                Alignment::Center,
+                SOFT,
+            );
         }
     }
     if let Some(threshold) = course.threshold {
         dashes(&mut canvas, LEFT, RIGHT, y(threshold));
     }
-    let point = |at: usize| Some(Point::new(course.x(course.time(at)), y((*course.values.get(at)?)?)));
+    let point = |at: usize| {
+        Some(Point::new(
+            course.x(course.time(at)),
+            y((*course.values.get(at)?)?),
+        ))
+    };
     for (at, from) in (0..course.values.len()).filter_map(|at| Some((at, point(at)?))) {
         // A point between two gaps is a dot, and no line crosses a gap.
         let to = point(at + 1);
         let dot = Circle::with_center(from, if to.is_some() { 3 } else { 6 });
-        let Ok(()) = dot.into_styled(PrimitiveStyle::with_fill(VALUE)).draw(&mut *canvas);
+        let Ok(()) = dot
+            .into_styled(PrimitiveStyle::with_fill(VALUE))
+            .draw(&mut *canvas);
         let line = Line::new(from, to.unwrap_or(from));
-        let Ok(()) = line.into_styled(PrimitiveStyle::with_stroke(VALUE, 3)).draw(&mut *canvas);
+        let Ok(()) = line
+            .into_styled(PrimitiveStyle::with_stroke(VALUE, 3))
+            .draw(&mut *canvas);
     }
     captions(&mut canvas, course, &scale);
     canvas
@@ -109,7 +149,10 @@ fn paint(course: &Course, zone: &TimeZone) -> Box<Canvas> {
 /// The title and the last value above the graph, and the legend below it.
 fn captions(canvas: &mut Canvas, course: &Course, scale: &Scale) {
     write(canvas, course.title, (12, 18), Alignment::Left, INK);
-    let last = match (course.values.last(), course.values.iter().flatten().next_back()) {
+    let last = match (
+        course.values.last(),
+        course.values.iter().flatten().next_back(),
+    ) {
         (Some(Some(value)), _) => scale.words(*value),
         (_, Some(value)) => format!("last seen: {}", scale.words(*value)),
         _ => "no data".to_owned(),
@@ -118,7 +161,13 @@ fn captions(canvas: &mut Canvas, course: &Course, scale: &Scale) {
     let y = HEIGHT as i32 - 16;
     if let Some(threshold) = course.threshold {
         dashes(canvas, LEFT, LEFT + 28, y);
-        write(canvas, &format!("threshold {}", scale.words(threshold)), (LEFT + 38, y), Alignment::Left, THRESHOLD);
+        write(
+            canvas,
+            &format!("threshold {}", scale.words(threshold)),
+            (LEFT + 38, y),
+            Alignment::Left,
+            THRESHOLD,
+        );
     }
     if course.values.contains(&None) {
         fill(canvas, (RIGHT - 102, y - 8), (RIGHT - 78, y + 8), GAP);
@@ -137,8 +186,17 @@ fn fill(canvas: &mut Canvas, corner: (i32, i32), other: (i32, i32), color: Gray4
 }
 
 fn write(canvas: &mut Canvas, text: &str, at: (i32, i32), alignment: Alignment, color: Gray4) {
-    let style = TextStyleBuilder::new().alignment(alignment).baseline(Baseline::Middle).build();
-    let Ok(_) = Text::with_text_style(text, at.into(), MonoTextStyle::new(&FONT_10X20, color), style).draw(canvas);
+    let style = TextStyleBuilder::new()
+        .alignment(alignment)
+        .baseline(Baseline::Middle)
+        .build();
+    let Ok(_) = Text::with_text_style(
+        text,
+        at.into(),
+        MonoTextStyle::new(&FONT_10X20, color),
+        style,
+    )
+    .draw(canvas);
 }
 
 #[cfg(test)]
@@ -148,7 +206,14 @@ mod tests {
     use super::*;
 
     fn course(values: Vec<Option<f64>>, threshold: f64) -> Course {
-        Course { title: "Heat", unit: "°C", start: 1_790_000_000, step: 90, values, threshold: Some(threshold) }
+        Course {
+            title: "Heat",
+            unit: "°C",
+            start: 1_790_000_000,
+            step: 90,
+            values,
+            threshold: Some(threshold),
+        }
     }
 
     /// The highest row of a column that has this colour.
@@ -158,24 +223,39 @@ mod tests {
 
     #[test]
     fn a_gap_has_no_line_and_the_threshold_lies_between_the_values() {
-        let course = course([[Some(60.0); 20], [None; 20], [Some(80.0); 20]].concat(), 75.0);
+        let course = course(
+            [[Some(60.0); 20], [None; 20], [Some(80.0); 20]].concat(),
+            75.0,
+        );
         let canvas = paint(&course, &TimeZone::UTC);
         let [cool, gap, hot] = [10, 30, 50].map(|at| course.x(course.time(at)));
         assert!(row(&canvas, gap, VALUE).is_none() && row(&canvas, gap, GAP).is_some());
         assert_eq!(row(&canvas, hot, GAP), None);
-        let [cool, hot, threshold] =
-            [(cool, VALUE), (hot, VALUE), (LEFT + 1, THRESHOLD)].map(|(x, color)| row(&canvas, x, color).unwrap());
-        assert!(((cool - hot) - 4 * (threshold - hot)).abs() <= 4, "{cool} {threshold} {hot}");
+        let [cool, hot, threshold] = [(cool, VALUE), (hot, VALUE), (LEFT + 1, THRESHOLD)]
+            .map(|(x, color)| row(&canvas, x, color).unwrap());
+        assert!(
+            ((cool - hot) - 4 * (threshold - hot)).abs() <= 4,
+            "{cool} {threshold} {hot}"
+        );
     }
 
     #[test]
     fn any_numbers_give_a_small_picture() {
         let numbers = [0.0, -1.0, 1e-300, 4.63, 1e18, -1e18];
-        for (one, other) in numbers.into_iter().flat_map(|one| numbers.map(|other| (one, other))) {
-            let course =
-                Course { unit: if one < other { "B" } else { "%" }, ..course(vec![Some(one), None, Some(other)], one) };
+        for (one, other) in numbers
+            .into_iter()
+            .flat_map(|one| numbers.map(|other| (one, other)))
+        {
+            let course = Course {
+                unit: if one < other { "B" } else { "%" },
+                ..course(vec![Some(one), None, Some(other)], one)
+            };
             let bytes = png(&course, &TimeZone::UTC).unwrap();
-            assert!(bytes.starts_with(b"\x89PNG") && bytes.len() < 16 << 10, "{}", bytes.len());
+            assert!(
+                bytes.starts_with(b"\x89PNG") && bytes.len() < 16 << 10,
+                "{}",
+                bytes.len()
+            );
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The graph of an alert: the course of its value with the threshold, as a small PNG.
 //!
-//! [`charts`] has the queries, which go only to the Prometheus of the configuration. `axes` and `draw` make the picture.
+//! [`charts`] has the queries, which go only to the Prometheus of the configuration. `axes` and
+//! `draw` make the picture.
 
 mod axes;
 pub mod charts;
@@ -55,10 +56,26 @@ impl Graphs {
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub fn of(config: &Config, credentials: &Credentials, shared: &Arc<Shared>) -> Result<Option<Arc<Graphs>>, Error> {
-        let Some(url) = &config.prometheus else { return Ok(None) };
-        let api = Api::new(url, &config.prometheus_access, credentials, Settings::default())?;
-        Ok(Some(Arc::new(Graphs { api, shared: shared.clone(), kept: Mutex::default(), turn: Semaphore::new(1) })))
+    pub fn of(
+        config: &Config,
+        credentials: &Credentials,
+        shared: &Arc<Shared>,
+    ) -> Result<Option<Arc<Graphs>>, Error> {
+        let Some(url) = &config.prometheus else {
+            return Ok(None);
+        };
+        let api = Api::new(
+            url,
+            &config.prometheus_access,
+            credentials,
+            Settings::default(),
+        )?;
+        Ok(Some(Arc::new(Graphs {
+            api,
+            shared: shared.clone(),
+            kept: Mutex::default(),
+            turn: Semaphore::new(1),
+        })))
     }
 
     /// What the workers call.
@@ -67,13 +84,22 @@ impl Graphs {
         Draw(Arc::new(move |subject| self.begin(subject, None)))
     }
 
-    /// The PNG of an alert, up to now or to shortly after its end; `None` if it has none, or Prometheus has no data for it.
-    pub async fn png(self: &Arc<Self>, subject: &GraphSubject, ended_at: Option<Timestamp>) -> Option<Bytes> {
+    /// The PNG of an alert, up to now or to shortly after its end; `None` if it has none, or
+    /// Prometheus has no data for it.
+    pub async fn png(
+        self: &Arc<Self>,
+        subject: &GraphSubject,
+        ended_at: Option<Timestamp>,
+    ) -> Option<Bytes> {
         let mut graph = self.begin(subject, ended_at)?;
         graph.wait_for(Option::is_some).await.ok()?.clone()
     }
 
-    fn begin(self: &Arc<Self>, subject: &GraphSubject, ended_at: Option<Timestamp>) -> Option<Graph> {
+    fn begin(
+        self: &Arc<Self>,
+        subject: &GraphSubject,
+        ended_at: Option<Timestamp>,
+    ) -> Option<Graph> {
         let (chart, queries) = charts::find(subject)?;
         let key = (queries, ended_at);
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
@@ -88,7 +114,10 @@ impl Graphs {
         kept.push((key.clone(), Instant::now(), graph.clone()));
         let graphs = self.clone();
         tokio::spawn(async move {
-            match timeout(DEADLINE, graphs.draw(chart, key)).await.unwrap_or_else(|_| Err("timeout".into())) {
+            match timeout(DEADLINE, graphs.draw(chart, key))
+                .await
+                .unwrap_or_else(|_| Err("timeout".into()))
+            {
                 Ok(png) => drop(sender.send_replace(Some(png))),
                 Err(reason) => info!(graph = chart.title, reason, "Prometheus gave no graph"),
             }
@@ -106,18 +135,40 @@ impl Graphs {
             return Err("no data".into());
         }
         let threshold = match &queries.threshold {
-            Some(query) => self.values(query, start, step).await?.into_iter().flatten().next_back(),
+            Some(query) => self
+                .values(query, start, step)
+                .await?
+                .into_iter()
+                .flatten()
+                .next_back(),
             None => None,
         };
-        let course = Course { title: chart.title, unit: chart.unit, start, step, values, threshold };
-        let png = tokio::task::spawn_blocking(move || draw::png(&course, &TimeZone::system())).await;
-        Ok(png.map_err(|error| error.to_string())?.map_err(|error| error.to_string())?.into())
+        let course = Course {
+            title: chart.title,
+            unit: chart.unit,
+            start,
+            step,
+            values,
+            threshold,
+        };
+        let png =
+            tokio::task::spawn_blocking(move || draw::png(&course, &TimeZone::system())).await;
+        Ok(png
+            .map_err(|error| error.to_string())?
+            .map_err(|error| error.to_string())?
+            .into())
     }
 
     /// The value of a query at each step. It has at most one series.
     async fn values(&self, query: &str, start: i64, step: i64) -> Result<Vec<Option<f64>>, String> {
         let series = api::prometheus::range(&self.api, query, start, step, STEPS).await?;
-        let values = series.first().map(|series| series.at_steps(start, step, STEPS)).unwrap_or_default();
-        Ok(values.into_iter().map(|value| value.filter(|value| value.abs() <= MAX_VALUE)).collect())
+        let values = series
+            .first()
+            .map(|series| series.at_steps(start, step, STEPS))
+            .unwrap_or_default();
+        Ok(values
+            .into_iter()
+            .map(|value| value.filter(|value| value.abs() <= MAX_VALUE))
+            .collect())
     }
 }

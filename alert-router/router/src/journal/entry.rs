@@ -11,16 +11,20 @@ use super::error::JournalError;
 
 /// Bytes of one part of a checkpoint.
 const PART: usize = 256 << 10;
-/// Each target has one attempt out at a time, so the one that ended is among the newest; an index for it would be written
-/// twice for each message.
-const END_ATTEMPT: &str = "UPDATE attempt SET ended_ms = ?1, outcome = ?2, detail = ?3, remote = ?4 WHERE seq = (
+/// Each target has one attempt out at a time, so the one that ended is among the newest; an index
+/// for it would be written twice for each message.
+const END_ATTEMPT: &str =
+    "UPDATE attempt SET ended_ms = ?1, outcome = ?2, detail = ?3, remote = ?4 WHERE seq = (
     SELECT seq FROM (SELECT seq, target, number FROM attempt ORDER BY seq DESC LIMIT 1000)
     WHERE target = ?5 AND number = ?6 LIMIT 1)";
 
 /// The two statements of [`put`] for a table.
 macro_rules! into {
     ($rest:literal) => {
-        [concat!("INSERT OR IGNORE INTO ", $rest), concat!("INSERT OR REPLACE INTO ", $rest)]
+        [
+            concat!("INSERT OR IGNORE INTO ", $rest),
+            concat!("INSERT OR REPLACE INTO ", $rest),
+        ]
     };
 }
 
@@ -182,7 +186,8 @@ pub struct OutcomeRow {
 }
 
 impl Entry {
-    /// A checkpoint of the bytes that `write` writes. They are compressed as they come, and never in memory as a whole.
+    /// A checkpoint of the bytes that `write` writes. They are compressed as they come, and never
+    /// in memory as a whole.
     ///
     /// # Errors
     /// That of `write`.
@@ -193,13 +198,25 @@ impl Entry {
     ) -> io::Result<Entry> {
         let mut to = BufWriter::new(ZlibEncoder::new(Vec::new(), Compression::fast()));
         write(&mut to)?;
-        Ok(Entry::PackedCheckpoint { seq, at_ms, body: to.into_inner()?.finish()? })
+        Ok(Entry::PackedCheckpoint {
+            seq,
+            at_ms,
+            body: to.into_inner()?.finish()?,
+        })
     }
 
-    /// Whether the row belongs to the ledger. Such rows are derived from the events, and a replay writes them again.
+    /// Whether the row belongs to the ledger. Such rows are derived from the events, and a replay
+    /// writes them again.
     #[must_use]
     pub fn follows_from_the_log(&self) -> bool {
-        matches!(self, Entry::Inbox(_) | Entry::Alert(_) | Entry::Started(_) | Entry::Ended(_) | Entry::Decision(_))
+        matches!(
+            self,
+            Entry::Inbox(_)
+                | Entry::Alert(_)
+                | Entry::Started(_)
+                | Entry::Ended(_)
+                | Entry::Decision(_)
+        )
     }
 
     /// Whether the row is about a notification that was given up.
@@ -221,7 +238,8 @@ impl Entry {
         }
     }
 
-    /// Writes the row. Writing the same numbered row twice replaces it, so a commit whose answer was lost may be repeated.
+    /// Writes the row. Writing the same numbered row twice replaces it, so a commit whose answer
+    /// was lost may be repeated.
     ///
     /// # Errors
     /// An error of SQLite; the transaction must then be dropped.
@@ -267,29 +285,60 @@ impl Entry {
     }
 }
 
-/// Writes a compressed checkpoint in parts, because SQLite copies each value twice and the state may be megabytes.
-fn write_checkpoint(to: &Transaction<'_>, seq: u64, at_ms: i64, body: &[u8]) -> Result<usize, JournalError> {
+/// Writes a compressed checkpoint in parts, because SQLite copies each value twice and the state
+/// may be megabytes.
+fn write_checkpoint(
+    to: &Transaction<'_>,
+    seq: u64,
+    at_ms: i64,
+    body: &[u8],
+) -> Result<usize, JournalError> {
     to.prepare_cached("DELETE FROM checkpoint")?.execute([])?;
     sign(to)?;
     let mut insert = to.prepare_cached("INSERT INTO checkpoint VALUES(?,?,?,?)")?;
     for (part, bytes) in (1_i64..).zip(body.chunks(PART)) {
         insert.execute(params![part, sql(seq), at_ms, bytes])?;
     }
-    Ok(to.prepare_cached("DELETE FROM event WHERE seq <= ?")?.execute([sql(seq)])?)
+    Ok(to
+        .prepare_cached("DELETE FROM event WHERE seq <= ?")?
+        .execute([sql(seq)])?)
 }
 
 fn write_alert(to: &Transaction<'_>, row: &AlertRow) -> Result<usize, JournalError> {
-    let AlertRow { seq, n, at_ms, fingerprint, name, group, firing, starts_ms } = row;
+    let AlertRow {
+        seq,
+        n,
+        at_ms,
+        fingerprint,
+        name,
+        group,
+        firing,
+        starts_ms,
+    } = row;
     put(
         to,
         into!("alert VALUES(?,?,?,?,?,?,?,?)"),
-        params![sql(*seq), n, at_ms, fingerprint, name, group, firing, starts_ms],
+        params![
+            sql(*seq),
+            n,
+            at_ms,
+            fingerprint,
+            name,
+            group,
+            firing,
+            starts_ms
+        ],
     )
 }
 
-/// Writes a row into a table with an index. It is replaced only if it is there: for each statement that may replace, SQLite keeps
-/// a copy of the pages that it changes, and that takes a quarter of the time of the journal's thread.
-fn put(to: &Transaction<'_>, [insert, replace]: [&str; 2], row: &[&dyn ToSql]) -> Result<usize, JournalError> {
+/// Writes a row into a table with an index. It is replaced only if it is there: for each statement
+/// that may replace, SQLite keeps a copy of the pages that it changes, and that takes a quarter of
+/// the time of the journal's thread.
+fn put(
+    to: &Transaction<'_>,
+    [insert, replace]: [&str; 2],
+    row: &[&dyn ToSql],
+) -> Result<usize, JournalError> {
     match to.prepare_cached(insert)?.execute(row)? {
         0 => Ok(to.prepare_cached(replace)?.execute(row)?),
         written => Ok(written),

@@ -16,10 +16,12 @@ pub enum JournalError {
     /// The bytes on the disk are not what was written.
     #[error("the journal is corrupt")]
     Corrupt,
-    /// The file was deleted, emptied or replaced while it was open. The next commit begins a new one.
+    /// The file was deleted, emptied or replaced while it was open. The next commit begins a new
+    /// one.
     #[error("the journal was deleted or emptied while the router was running")]
     Deleted,
-    /// A newer version of this program has written the file, and this one would lose what it does not know.
+    /// A newer version of this program has written the file, and this one would lose what it does
+    /// not know.
     #[error(
         "{file} was written by the newer version {version}. Install that version again: sudo apt install \
          ./gjallarhorn-router_{version}_*.deb. Or delete the journal, and lose its history and what was not sent yet: \
@@ -44,8 +46,9 @@ pub enum JournalError {
 
 impl JournalError {
     /// Every value of [`JournalError::word`].
-    pub const WORDS: &'static [&'static str] =
-        &["full", "readonly", "corrupt", "deleted", "newer", "blocked", "taken", "other"];
+    pub const WORDS: &'static [&'static str] = &[
+        "full", "readonly", "corrupt", "deleted", "newer", "blocked", "taken", "other",
+    ];
 
     /// The value of the metric label.
     #[must_use]
@@ -67,7 +70,9 @@ impl From<rusqlite::Error> for JournalError {
     fn from(error: rusqlite::Error) -> Self {
         match error.sqlite_error_code() {
             Some(ErrorCode::DiskFull) => JournalError::Full,
-            Some(ErrorCode::ReadOnly | ErrorCode::PermissionDenied | ErrorCode::CannotOpen) => JournalError::ReadOnly,
+            Some(ErrorCode::ReadOnly | ErrorCode::PermissionDenied | ErrorCode::CannotOpen) => {
+                JournalError::ReadOnly
+            }
             Some(ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase) => JournalError::Corrupt,
             _ => JournalError::Other(error),
         }

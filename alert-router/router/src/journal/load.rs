@@ -72,7 +72,9 @@ impl StoredState {
     #[must_use]
     pub fn last_seq(&self) -> u64 {
         let checkpoint = self.checkpoint.as_ref().map_or(0, |(seq, _)| *seq);
-        self.events.last().map_or(checkpoint, |event| event.seq.max(checkpoint))
+        self.events
+            .last()
+            .map_or(checkpoint, |event| event.seq.max(checkpoint))
     }
 }
 
@@ -107,7 +109,9 @@ impl Store {
 
     /// The parts of the checkpoint, put together.
     fn checkpoint(&self) -> Result<Option<(u64, Vec<u8>)>, JournalError> {
-        let mut parts = self.connection().prepare("SELECT seq, body FROM checkpoint ORDER BY part")?;
+        let mut parts = self
+            .connection()
+            .prepare("SELECT seq, body FROM checkpoint ORDER BY part")?;
         let (mut rows, mut whole) = (parts.query([])?, None);
         while let Some(row) = rows.next()? {
             let (_, bytes) = whole.get_or_insert((number(row, 0)?, Vec::new()));
@@ -125,25 +129,44 @@ impl Store {
     /// Decisions are the last rows that every release writes about an event.
     fn newest_of_ledger(&self) -> Result<u64, JournalError> {
         let newest = "SELECT COALESCE(MAX(seq), 0) FROM decision";
-        Ok(self.connection().query_row(newest, [], |row| number(row, 0))?)
+        Ok(self
+            .connection()
+            .query_row(newest, [], |row| number(row, 0))?)
     }
 }
 
-/// Bytes that cannot be unpacked are given as they are: whoever restores them says that they are damaged.
+/// Bytes that cannot be unpacked are given as they are: whoever restores them says that they are
+/// damaged.
 fn unpacked(packed: Vec<u8>) -> Vec<u8> {
     let mut bytes = Vec::new();
-    match ZlibDecoder::new(packed.as_slice()).take(LARGEST_STATE).read_to_end(&mut bytes) {
+    match ZlibDecoder::new(packed.as_slice())
+        .take(LARGEST_STATE)
+        .read_to_end(&mut bytes)
+    {
         Ok(_) => bytes,
         Err(_) => packed,
     }
 }
 
 fn event(row: &Row<'_>) -> rusqlite::Result<StoredEvent> {
-    let webhook = match (row.get::<_, Option<String>>(4)?, row.get::<_, Option<Vec<u8>>>(6)?) {
-        (Some(delivery), Some(body)) => Some(StoredWebhook { delivery, source: row.get(5)?, body }),
+    let webhook = match (
+        row.get::<_, Option<String>>(4)?,
+        row.get::<_, Option<Vec<u8>>>(6)?,
+    ) {
+        (Some(delivery), Some(body)) => Some(StoredWebhook {
+            delivery,
+            source: row.get(5)?,
+            body,
+        }),
         _ => None,
     };
-    Ok(StoredEvent { seq: number(row, 0)?, at_ms: row.get(1)?, kind: row.get(2)?, body: row.get(3)?, webhook })
+    Ok(StoredEvent {
+        seq: number(row, 0)?,
+        at_ms: row.get(1)?,
+        kind: row.get(2)?,
+        body: row.get(3)?,
+        webhook,
+    })
 }
 
 fn bucket(row: &Row<'_>) -> rusqlite::Result<StoredRateLimit> {

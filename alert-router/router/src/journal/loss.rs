@@ -1,8 +1,8 @@
 //! Detects a journal that was deleted or emptied.
 //!
-//! SQLite reports no error then: it continues to write into a deleted file, and treats an empty one as a new database. So the
-//! lock file stores whether the journal is open or closed, and a running router compares the files in the directory with
-//! those it has written.
+//! SQLite reports no error then: it continues to write into a deleted file, and treats an empty one
+//! as a new database. So the lock file stores whether the journal is open or closed, and a running
+//! router compares the files in the directory with those it has written.
 
 use std::fs;
 use std::io;
@@ -25,7 +25,8 @@ pub enum Loss {
     Corrupt(PathBuf),
     /// It was deleted or emptied since the last process wrote it.
     Deleted,
-    /// Its log was deleted or emptied since the last process wrote it; what had been moved from there into the journal is left.
+    /// Its log was deleted or emptied since the last process wrote it; what had been moved from
+    /// there into the journal is left.
     LogDeleted,
     /// The file is sound, but its checkpoint or an event cannot be understood.
     Unreadable,
@@ -54,17 +55,26 @@ impl LossDetector {
     /// # Errors
     /// [`JournalError::Taken`] if another router holds it, or why there can be no lock file.
     pub(super) fn lock(directory: &Path) -> Result<Self, JournalError> {
-        let options = fs::OpenOptions::new().create(true).truncate(false).read(true).write(true).to_owned();
-        let lock = options.open(directory.join(LOCK)).map_err(|error| match error.kind() {
-            io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
-            _ => JournalError::ReadOnly,
-        })?;
+        let options = fs::OpenOptions::new()
+            .create(true)
+            .truncate(false)
+            .read(true)
+            .write(true)
+            .to_owned();
+        let lock = options
+            .open(directory.join(LOCK))
+            .map_err(|error| match error.kind() {
+                io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
+                _ => JournalError::ReadOnly,
+            })?;
         match lock.try_lock() {
             Err(fs::TryLockError::WouldBlock) => Err(JournalError::Taken(directory.to_owned())),
             // Without support for locks a second router is not detected, but one must still work.
-            Ok(()) | Err(fs::TryLockError::Error(_)) => {
-                Ok(LossDetector { directory: directory.to_owned(), lock, written: Default::default() })
-            }
+            Ok(()) | Err(fs::TryLockError::Error(_)) => Ok(LossDetector {
+                directory: directory.to_owned(),
+                lock,
+                written: Default::default(),
+            }),
         }
     }
 
@@ -84,7 +94,8 @@ impl LossDetector {
     pub(super) fn lost_while_open(&self) -> Option<Loss> {
         let lost = |written: FileIdentity, now: FileIdentity| {
             written.bytes > 0
-                && ((written.device, written.inode) != (now.device, now.inode) || now.bytes < written.bytes)
+                && ((written.device, written.inode) != (now.device, now.inode)
+                    || now.bytes < written.bytes)
         };
         let [journal, log] = self.find();
         if lost(self.written[0], journal) {
@@ -117,8 +128,11 @@ impl LossDetector {
 
     /// If this fails, the next process will not notice a loss; nothing else depends on it.
     fn leave_word(&self, word: &[u8]) {
-        let _ =
-            self.lock.set_len(0).and_then(|()| self.lock.write_all_at(word, 0)).and_then(|()| self.lock.sync_data());
+        let _ = self
+            .lock
+            .set_len(0)
+            .and_then(|()| self.lock.write_all_at(word, 0))
+            .and_then(|()| self.lock.sync_data());
     }
 
     fn find(&self) -> [FileIdentity; 2] {

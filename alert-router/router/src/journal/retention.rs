@@ -30,9 +30,11 @@ impl Store {
     /// # Errors
     /// An error of SQLite.
     pub fn prune(&mut self, now_ms: i64, keep: &Keep) -> Result<bool, JournalError> {
-        let checkpoint: i64 =
-            self.connection()
-                .query_row("SELECT COALESCE((SELECT seq FROM checkpoint LIMIT 1), 0)", [], |row| row.get(0))?;
+        let checkpoint: i64 = self.connection().query_row(
+            "SELECT COALESCE((SELECT seq FROM checkpoint LIMIT 1), 0)",
+            [],
+            |row| row.get(0),
+        )?;
         let raw = self.forget_raw(now_ms.saturating_sub(keep.raw_ms), checkpoint)?;
         let old = self.forget_ledger(now_ms.saturating_sub(keep.ledger_ms), checkpoint, STEP)?;
         let large = match self.bytes_in_use()? > keep.bytes {
@@ -47,8 +49,10 @@ impl Store {
     /// # Errors
     /// An error of SQLite.
     pub fn bytes_in_use(&self) -> Result<u64, JournalError> {
-        let pragma =
-            |name: &str| self.connection().query_row(&format!("PRAGMA {name}"), [], |row| row.get::<_, i64>(0));
+        let pragma = |name: &str| {
+            self.connection()
+                .query_row(&format!("PRAGMA {name}"), [], |row| row.get::<_, i64>(0))
+        };
         let pages = pragma("page_count")? - pragma("freelist_count")?;
         Ok(u64::try_from(pages * pragma("page_size")?).unwrap_or(0))
     }
@@ -56,31 +60,42 @@ impl Store {
     fn forget_raw(&self, before_ms: i64, checkpoint: i64) -> Result<usize, JournalError> {
         let sql = "DELETE FROM webhook WHERE seq IN (
                    SELECT seq FROM (SELECT seq, at_ms FROM webhook WHERE seq <= ?1 ORDER BY seq LIMIT ?3) WHERE at_ms < ?2)";
-        Ok(self.connection().prepare_cached(sql)?.execute(params![checkpoint, before_ms, STEP])?)
+        Ok(self
+            .connection()
+            .prepare_cached(sql)?
+            .execute(params![checkpoint, before_ms, STEP])?)
     }
 
-    /// Removes everything that follows from the oldest events: a step of `step` numbers, none newer than `before_ms`.
-    fn forget_ledger(&mut self, before_ms: i64, checkpoint: i64, step: i64) -> Result<usize, JournalError> {
+    /// Removes everything that follows from the oldest events: a step of `step` numbers, none newer
+    /// than `before_ms`.
+    fn forget_ledger(
+        &mut self,
+        before_ms: i64,
+        checkpoint: i64,
+        step: i64,
+    ) -> Result<usize, JournalError> {
         let transaction = self.transaction()?;
         let until = expired(&transaction, before_ms, step)?.min(checkpoint);
         let mut gone = 0;
         for table in LEDGER {
-            gone += transaction.execute(&format!("DELETE FROM {table} WHERE seq <= ?1"), [until])?;
+            gone +=
+                transaction.execute(&format!("DELETE FROM {table} WHERE seq <= ?1"), [until])?;
         }
         transaction.commit()?;
         Ok(gone)
     }
 }
 
-/// Of the `step` oldest numbers in the ledger, the newest whose row is older than `before_ms`; 0 if none is.
-/// Looks at no more rows than that, however many there are.
+/// Of the `step` oldest numbers in the ledger, the newest whose row is older than `before_ms`; 0 if
+/// none is. Looks at no more rows than that, however many there are.
 fn expired(transaction: &Transaction<'_>, before_ms: i64, step: i64) -> Result<i64, JournalError> {
     let mut newest = 0;
     for table in ["inbox", "decision", "attempt"] {
         let sql = format!(
             "SELECT COALESCE(MAX(seq), 0) FROM (SELECT seq, at_ms FROM {table} ORDER BY seq LIMIT ?1) WHERE at_ms < ?2"
         );
-        newest = newest.max(transaction.query_row(&sql, [step, before_ms], |row| row.get::<_, i64>(0))?);
+        newest =
+            newest.max(transaction.query_row(&sql, [step, before_ms], |row| row.get::<_, i64>(0))?);
     }
     Ok(newest)
 }

@@ -1,12 +1,13 @@
 //! Converts events to journal rows and back.
 //!
-//! The event of a webhook is the stored body, which is parsed again at the replay. Every other event is JSON. The rows of the
-//! ledger are derived from the events, so they can be written later, and again after a crash.
+//! The event of a webhook is the stored body, which is parsed again at the replay. Every other
+//! event is JSON. The rows of the ledger are derived from the events, so they can be written later,
+//! and again after a crash.
 
 use bytes::Bytes;
 use gjallarhorn_engine::{
-    Alert, AttemptId, Decision, DeliveryId, Engine, Event, Kind, Limits, Notification, Outcome, Status, Timestamp,
-    parse,
+    Alert, AttemptId, Decision, DeliveryId, Engine, Event, Kind, Limits, Notification, Outcome,
+    Status, Timestamp, parse,
 };
 
 use crate::journal::Entry;
@@ -25,27 +26,57 @@ pub(crate) const OLD_CONFIGURED: &str = "configured";
 #[must_use]
 pub fn rows(seq: u64, at: Timestamp, event: &Event, raw: Option<&Bytes>) -> Vec<Entry> {
     let at_ms = at.0;
-    let row = Entry::Event { seq, at_ms, kind: kind(event), body: body(event) };
-    let (Event::Received { source, delivery, .. } | Event::Unreadable { source, delivery, .. }, Some(raw)) =
-        (event, raw)
+    let row = Entry::Event {
+        seq,
+        at_ms,
+        kind: kind(event),
+        body: body(event),
+    };
+    let (
+        Event::Received {
+            source, delivery, ..
+        }
+        | Event::Unreadable {
+            source, delivery, ..
+        },
+        Some(raw),
+    ) = (event, raw)
     else {
         return vec![row];
     };
     let (delivery, source, body) = (delivery.0.clone(), source.clone(), raw.to_vec());
-    vec![row, Entry::Webhook { seq, at_ms, delivery, source, body }]
+    vec![
+        row,
+        Entry::Webhook {
+            seq,
+            at_ms,
+            delivery,
+            source,
+            body,
+        },
+    ]
 }
 
-/// Applies event number `seq` to the engine and returns the ledger's rows about it. The same events give the same rows, so
-/// a replay after a crash overwrites them with themselves.
+/// Applies event number `seq` to the engine and returns the ledger's rows about it. The same events
+/// give the same rows, so a replay after a crash overwrites them with themselves.
 pub fn apply(engine: &mut Engine, seq: u64, at: Timestamp, event: &Event) -> Vec<Entry> {
     ledger_rows(seq, at, event, &engine.apply(at, event))
 }
 
 /// The ledger's rows about an event and the decisions that followed from it.
-pub(crate) fn ledger_rows(seq: u64, at: Timestamp, event: &Event, decisions: &[Decision]) -> Vec<Entry> {
+pub(crate) fn ledger_rows(
+    seq: u64,
+    at: Timestamp,
+    event: &Event,
+    decisions: &[Decision],
+) -> Vec<Entry> {
     let mut rows: Vec<_> = event_row(seq, at, event).into_iter().collect();
     rows.extend(alert_rows(seq, at, event, decisions));
-    rows.extend((0..).zip(decisions).map(|(n, decision)| Entry::Decision(decision_row(seq, n, at, decision))));
+    rows.extend(
+        (0..)
+            .zip(decisions)
+            .map(|(n, decision)| Entry::Decision(decision_row(seq, n, at, decision))),
+    );
     rows
 }
 
@@ -54,24 +85,45 @@ fn event_row(seq: u64, at: Timestamp, event: &Event) -> Option<Entry> {
     let at_ms = at.0;
     let ended = |attempt: &AttemptId, (outcome, detail, remote)| {
         let (target, number) = (attempt.target.0.clone(), attempt.number);
-        Entry::Ended(OutcomeRow { target, number, at_ms, outcome, detail, remote })
+        Entry::Ended(OutcomeRow {
+            target,
+            number,
+            at_ms,
+            outcome,
+            detail,
+            remote,
+        })
     };
     match event {
-        Event::Received { source, delivery, .. } => Some(inbox(seq, at_ms, source, delivery, true)),
-        Event::Unreadable { source, delivery, .. } => Some(inbox(seq, at_ms, source, delivery, false)),
+        Event::Received {
+            source, delivery, ..
+        } => Some(inbox(seq, at_ms, source, delivery, true)),
+        Event::Unreadable {
+            source, delivery, ..
+        } => Some(inbox(seq, at_ms, source, delivery, false)),
         Event::Started { notification } => Some(Entry::Started(attempt(seq, at_ms, notification))),
         Event::Answered { attempt, outcome } => Some(ended(attempt, outcome_words(outcome))),
-        Event::Interrupted { attempt } => {
-            Some(ended(attempt, ("interrupted", "the router ended before the answer came".to_owned(), None)))
-        }
+        Event::Interrupted { attempt } => Some(ended(
+            attempt,
+            (
+                "interrupted",
+                "the router ended before the answer came".to_owned(),
+                None,
+            ),
+        )),
         _ => None,
     }
 }
 
 /// One row for each alert of a webhook, under the group the engine put it in.
 fn alert_rows(seq: u64, at: Timestamp, event: &Event, decisions: &[Decision]) -> Vec<Entry> {
-    let Event::Received { webhook, .. } = event else { return Vec::new() };
-    let group = decisions.iter().find_map(|decision| decision.group.as_ref()).map_or("", |group| &group.0);
+    let Event::Received { webhook, .. } = event else {
+        return Vec::new();
+    };
+    let group = decisions
+        .iter()
+        .find_map(|decision| decision.group.as_ref())
+        .map_or("", |group| &group.0);
     let row = |(n, alert): (u32, &Alert)| {
         Entry::Alert(AlertRow {
             seq,
@@ -93,8 +145,16 @@ fn decision_row(seq: u64, n: u32, at: Timestamp, decision: &Decision) -> Decisio
         n,
         at_ms: at.0,
         what: format!("{:?}", decision.what),
-        group: decision.group.as_ref().map(|group| group.0.clone()).unwrap_or_default(),
-        target: decision.target.as_ref().map(|target| target.0.clone()).unwrap_or_default(),
+        group: decision
+            .group
+            .as_ref()
+            .map(|group| group.0.clone())
+            .unwrap_or_default(),
+        target: decision
+            .target
+            .as_ref()
+            .map(|target| target.0.clone())
+            .unwrap_or_default(),
         reason: decision.reason.clone(),
     }
 }
@@ -107,7 +167,11 @@ pub fn read(stored: &StoredEvent, limits: &Limits) -> Option<Event> {
     }
     let kept = stored.webhook.as_ref()?;
     let webhook = Box::new(parse(&kept.body, limits).ok()?);
-    Some(Event::Received { source: kept.source.clone(), delivery: DeliveryId(kept.delivery.clone()), webhook })
+    Some(Event::Received {
+        source: kept.source.clone(),
+        delivery: DeliveryId(kept.delivery.clone()),
+        webhook,
+    })
 }
 
 fn kind(event: &Event) -> &'static str {
@@ -136,7 +200,8 @@ fn kind(event: &Event) -> &'static str {
     }
 }
 
-/// Serialising an event cannot fail: it holds no map with keys that are no strings, and no writer that could.
+/// Serialising an event cannot fail: it holds no map with keys that are no strings, and no writer
+/// that could.
 fn body(event: &Event) -> Vec<u8> {
     match event {
         Event::Received { .. } => Vec::new(),
@@ -145,7 +210,13 @@ fn body(event: &Event) -> Vec<u8> {
 }
 
 fn inbox(seq: u64, at_ms: i64, source: &str, delivery: &DeliveryId, readable: bool) -> Entry {
-    Entry::Inbox(InboxRow { seq, delivery: delivery.0.clone(), at_ms, source: source.to_owned(), readable })
+    Entry::Inbox(InboxRow {
+        seq,
+        delivery: delivery.0.clone(),
+        at_ms,
+        source: source.to_owned(),
+        readable,
+    })
 }
 
 fn attempt(seq: u64, at_ms: i64, notification: &Notification) -> AttemptRow {
@@ -181,10 +252,18 @@ pub fn outcome_words(outcome: &Outcome) -> (&'static str, String, Option<String>
     match outcome {
         Outcome::Delivered { remote_id, .. } => ("delivered", String::new(), remote_id.clone()),
         Outcome::Refused { reason } => ("refused", reason.clone(), None),
-        Outcome::Retry { after: Some(after), reason } => {
-            ("retry", format!("{reason}, again in {} s", after.as_secs()), None)
-        }
-        Outcome::Retry { after: None, reason } => ("retry", reason.clone(), None),
+        Outcome::Retry {
+            after: Some(after),
+            reason,
+        } => (
+            "retry",
+            format!("{reason}, again in {} s", after.as_secs()),
+            None,
+        ),
+        Outcome::Retry {
+            after: None,
+            reason,
+        } => ("retry", reason.clone(), None),
         Outcome::Gone { reason } => ("gone", reason.clone(), None),
         Outcome::MessageGone => ("message-gone", "the message to edit is gone".into(), None),
         Outcome::Ambiguous { reason } => ("ambiguous", reason.clone(), None),
@@ -199,18 +278,44 @@ mod tests {
     use crate::journal::load::StoredWebhook;
 
     fn stored(rows: &[Entry], webhook: Option<StoredWebhook>) -> StoredEvent {
-        let Some(Entry::Event { seq, at_ms, kind, body }) = rows.first() else { panic!("an event comes first") };
-        StoredEvent { seq: *seq, at_ms: *at_ms, kind: (*kind).into(), body: body.clone(), webhook }
+        let Some(Entry::Event {
+            seq,
+            at_ms,
+            kind,
+            body,
+        }) = rows.first()
+        else {
+            panic!("an event comes first")
+        };
+        StoredEvent {
+            seq: *seq,
+            at_ms: *at_ms,
+            kind: (*kind).into(),
+            body: body.clone(),
+            webhook,
+        }
     }
 
     #[test]
     fn events_come_back_as_they_were() {
-        let attempt = AttemptId { target: TargetName("phone".into()), number: 3 };
-        let delivered = Outcome::Delivered { remote_id: Some("1".into()), link: None };
+        let attempt = AttemptId {
+            target: TargetName("phone".into()),
+            number: 3,
+        };
+        let delivered = Outcome::Delivered {
+            remote_id: Some("1".into()),
+            link: None,
+        };
         let events = [
-            Event::Answered { attempt: attempt.clone(), outcome: delivered },
+            Event::Answered {
+                attempt: attempt.clone(),
+                outcome: delivered,
+            },
             Event::Interrupted { attempt },
-            Event::Configured { targets: vec![TargetName("phone".into())], senders: vec!["am".into()] },
+            Event::Configured {
+                targets: vec![TargetName("phone".into())],
+                senders: vec!["am".into()],
+            },
             Event::ClockSet { by_ms: -5 },
             Event::Clock,
         ];
@@ -224,11 +329,26 @@ mod tests {
     fn a_webhook_comes_back_from_its_bytes() {
         let raw = Bytes::from_static(br#"{"version":"4","groupKey":"k","alerts":[]}"#);
         let webhook = Box::new(parse(&raw, &Limits::default()).expect("parses"));
-        let event = Event::Received { source: "am".into(), delivery: DeliveryId("d".into()), webhook };
+        let event = Event::Received {
+            source: "am".into(),
+            delivery: DeliveryId("d".into()),
+            webhook,
+        };
         let rows = rows(1, Timestamp(9), &event, Some(&raw));
         assert_eq!(rows.len(), 2);
-        let kept = StoredWebhook { delivery: "d".into(), source: "am".into(), body: raw.to_vec() };
-        assert_eq!(read(&stored(&rows, Some(kept)), &Limits::default()), Some(event));
-        assert_eq!(read(&stored(&rows, None), &Limits::default()), None, "its bytes are gone");
+        let kept = StoredWebhook {
+            delivery: "d".into(),
+            source: "am".into(),
+            body: raw.to_vec(),
+        };
+        assert_eq!(
+            read(&stored(&rows, Some(kept)), &Limits::default()),
+            Some(event)
+        );
+        assert_eq!(
+            read(&stored(&rows, None), &Limits::default()),
+            None,
+            "its bytes are gone"
+        );
     }
 }

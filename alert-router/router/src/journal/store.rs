@@ -1,4 +1,5 @@
-//! The SQLite file: opens and checks it, creates its tables, renames a corrupt one, and commits rows.
+//! The SQLite file: opens and checks it, creates its tables, renames a corrupt one, and commits
+//! rows.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -19,8 +20,9 @@ const BUSY: Duration = Duration::from_secs(2);
 const PAGE: i64 = 512;
 /// The log is moved into the journal when it has so many pages: 4 MiB.
 const LOG_PAGES: i64 = 8192;
-/// Tables whose damage would lose alerts; checked at each start. They are short, so this takes milliseconds however
-/// large the ledger is. Damage in the ledger shows at the first write that meets it.
+/// Tables whose damage would lose alerts; checked at each start. They are short, so this takes
+/// milliseconds however large the ledger is. Damage in the ledger shows at the first write that
+/// meets it.
 const VITAL: [&str; 3] = ["event", "checkpoint", "bucket"];
 
 /// The one connection that writes.
@@ -33,7 +35,8 @@ pub struct Store {
 }
 
 impl Store {
-    /// Opens the journal in `directory`, makes it if there is none, brings it up to date and checks what is vital.
+    /// Opens the journal in `directory`, makes it if there is none, brings it up to date and checks
+    /// what is vital.
     ///
     /// # Errors
     /// Any [`JournalError`]; the file is left as it was.
@@ -45,16 +48,22 @@ impl Store {
         migrate(&mut connection)?;
         for table in VITAL {
             let found: String =
-                connection.query_row(&format!("PRAGMA quick_check('{table}')"), [], |row| row.get(0))?;
+                connection.query_row(&format!("PRAGMA quick_check('{table}')"), [], |row| {
+                    row.get(0)
+                })?;
             if found != "ok" {
                 return Err(JournalError::Corrupt);
             }
         }
-        Ok(Store { connection, path, waits: None })
+        Ok(Store {
+            connection,
+            path,
+            waits: None,
+        })
     }
 
-    /// Opens the journal; a corrupt one is renamed and a new one begun, because a router must start.
-    /// The second value is where the corrupt file went.
+    /// Opens the journal; a corrupt one is renamed and a new one begun, because a router must
+    /// start. The second value is where the corrupt file went.
     ///
     /// # Errors
     /// Why a new file cannot be created.
@@ -72,15 +81,24 @@ impl Store {
     /// There is none, it is of a newer version, or SQLite cannot read it without writing.
     pub fn open_read_only(directory: &Path) -> Result<Self, JournalError> {
         let path = directory.join(FILE);
-        // Without locks SQLite keeps the index of the log in memory, and needs no room for `journal.db-shm`.
-        let connection = Connection::open_with_flags_and_vfs(&path, OpenFlags::SQLITE_OPEN_READ_ONLY, "unix-none")?;
+        // Without locks SQLite keeps the index of the log in memory, and needs no room for
+        // `journal.db-shm`.
+        let connection = Connection::open_with_flags_and_vfs(
+            &path,
+            OpenFlags::SQLITE_OPEN_READ_ONLY,
+            "unix-none",
+        )?;
         connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
         connection.execute_batch("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY")?;
         refuse_newer(&connection, &path)?;
         if applied(&connection)? == 1 {
             connection.execute_batch(FEWER_PAGES_AS_VIEWS)?;
         }
-        Ok(Store { connection, path, waits: None })
+        Ok(Store {
+            connection,
+            path,
+            waits: None,
+        })
     }
 
     /// Renames the journal, whatever is in it, and begins a new one.
@@ -92,25 +110,31 @@ impl Store {
         Ok((Store::open(directory)?, Some(aside)))
     }
 
-    /// Closes the journal so that all of it stands in one file. Without this the log stays, as after a kill, and the next
-    /// start reads it.
+    /// Closes the journal so that all of it stands in one file. Without this the log stays, as
+    /// after a kill, and the next start reads it.
     ///
     /// # Errors
     /// An error of SQLite; the log stays then.
     pub fn close(self) -> Result<(), JournalError> {
-        self.connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, false)?;
+        self.connection
+            .set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, false)?;
         self.connection.close().map_err(|(_, error)| error.into())
     }
 
-    /// Writes all of `entries` or none; on return they are on the disk. Rows that a replay would write again are not waited
-    /// for: a power cut may undo them, and the next commit takes them along.
+    /// Writes all of `entries` or none; on return they are on the disk. Rows that a replay would
+    /// write again are not waited for: a power cut may undo them, and the next commit takes them
+    /// along.
     ///
     /// # Errors
     /// An error of SQLite; nothing was written then.
     pub fn commit(&mut self, entries: &[Entry]) -> Result<(), JournalError> {
         let wait = !entries.iter().all(Entry::follows_from_the_log);
         if self.waits != Some(wait) {
-            self.connection.pragma_update(None, "synchronous", if wait { "FULL" } else { "NORMAL" })?;
+            self.connection.pragma_update(
+                None,
+                "synchronous",
+                if wait { "FULL" } else { "NORMAL" },
+            )?;
             self.waits = Some(wait);
         }
         let transaction = self.connection.transaction()?;
@@ -120,15 +144,22 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
-    /// Copies the journal to `journal.db.unreadable`. An older copy is replaced once the new one is complete.
+    /// Copies the journal to `journal.db.unreadable`. An older copy is replaced once the new one is
+    /// complete.
     pub(super) fn keep_copy(&self) -> Result<(), JournalError> {
         let failed = |error: io::Error| match error.kind() {
             io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
             _ => JournalError::ReadOnly,
         };
         // SQLite fills the empty draft, and syncs it.
-        let draft = Draft::new(&self.path.with_extension("db.unreadable"), "", Access::Private).map_err(failed)?;
-        self.connection.execute("VACUUM INTO ?", [draft.path().to_string_lossy()])?;
+        let draft = Draft::new(
+            &self.path.with_extension("db.unreadable"),
+            "",
+            Access::Private,
+        )
+        .map_err(failed)?;
+        self.connection
+            .execute("VACUUM INTO ?", [draft.path().to_string_lossy()])?;
         draft.commit().map(drop).map_err(failed)
     }
 
@@ -148,14 +179,16 @@ impl Store {
     }
 }
 
-/// The cache has room for the pages of one commit of the ledger, or they would be written twice. Pages are small, because most commits change one row in each, and SD
-/// cards wear out with the bytes written.
+/// The cache has room for the pages of one commit of the ledger, or they would be written twice.
+/// Pages are small, because most commits change one row in each, and SD cards wear out with the
+/// bytes written.
 fn prepare(connection: &Connection) -> Result<(), JournalError> {
     connection.busy_timeout(BUSY)?;
     connection.pragma_update(None, "page_size", PAGE)?;
     connection.pragma_update(None, "journal_mode", "WAL")?;
     connection.pragma_update(None, "wal_autocheckpoint", LOG_PAGES)?;
-    // A log that cannot be trusted any more must not be moved into the journal when it is closed after a failure.
+    // A log that cannot be trusted any more must not be moved into the journal when it is closed
+    // after a failure.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
     connection.pragma_update(None, "cache_size", -2048)?;
     connection.pragma_update(None, "journal_size_limit", 16 << 20)?;
@@ -163,25 +196,30 @@ fn prepare(connection: &Connection) -> Result<(), JournalError> {
     Ok(())
 }
 
-/// Renames the file and its companions; an older one that was set aside is replaced, so they cannot fill the disk.
+/// Renames the file and its companions; an older one that was set aside is replaced, so they cannot
+/// fill the disk.
 pub(super) fn set_aside(directory: &Path) -> Result<PathBuf, JournalError> {
     for companion in ["-wal", "-shm", ""] {
         let from = directory.join(format!("{FILE}{companion}"));
         let to = directory.join(format!("{FILE}.corrupt{companion}"));
         match fs::rename(from, to) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(JournalError::ReadOnly),
+            Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                return Err(JournalError::ReadOnly);
+            }
             _ => {}
         }
     }
     Ok(directory.join(format!("{FILE}.corrupt")))
 }
 
-/// Each migration runs once, in one transaction with its version number. Never edit one that was released: append.
+/// Each migration runs once, in one transaction with its version number. Never edit one that was
+/// released: append.
 pub const MIGRATIONS: &[&str] = &[FIRST, FEWER_PAGES, WRITER];
 
-/// `event` and `checkpoint` rebuild the engine; `bucket` carries announced rate limits over a restart; the others are
-/// the ledger, numbered by the event they follow from, so that a replay writes the same rows over themselves. Texts
-/// that repeat in every row (targets, groups) are kept as they are: a person may read the file with any tool.
+/// `event` and `checkpoint` rebuild the engine; `bucket` carries announced rate limits over a
+/// restart; the others are the ledger, numbered by the event they follow from, so that a replay
+/// writes the same rows over themselves. Texts that repeat in every row (targets, groups) are kept
+/// as they are: a person may read the file with any tool.
 const FIRST: &str = "
 CREATE TABLE event(
     seq INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL, kind TEXT NOT NULL, body BLOB NOT NULL);
@@ -212,9 +250,10 @@ CREATE TABLE told(grp TEXT NOT NULL, seq INTEGER NOT NULL, PRIMARY KEY(grp, seq)
 CREATE INDEX told_seq ON told(seq);
 ";
 
-/// What must be on the disk before a webhook is answered is one row in each of two tables without an index: `event` and
-/// `webhook`. Everything else follows from them and is written later, many rows at a time. Which groups an attempt spoke
-/// of stands in `decision`. A rate limit also says for how long it was announced, whatever the clock says later.
+/// What must be on the disk before a webhook is answered is one row in each of two tables without
+/// an index: `event` and `webhook`. Everything else follows from them and is written later, many
+/// rows at a time. Which groups an attempt spoke of stands in `decision`. A rate limit also says
+/// for how long it was announced, whatever the clock says later.
 const FEWER_PAGES: &str = "
 CREATE TABLE webhook(
     seq INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL, delivery TEXT NOT NULL, source TEXT NOT NULL, body BLOB NOT NULL);
@@ -232,17 +271,26 @@ CREATE TEMP VIEW webhook AS SELECT seq, at_ms, delivery, source, raw AS body FRO
 CREATE TEMP VIEW bucket AS SELECT *, 0 AS wait_ms FROM main.bucket;
 ";
 
-/// The program that wrote the newest checkpoint. Every later version keeps this table, so that an older program can name it.
+/// The program that wrote the newest checkpoint. Every later version keeps this table, so that an
+/// older program can name it.
 const WRITER: &str = "CREATE TABLE writer(version TEXT NOT NULL, checkpoint INTEGER NOT NULL);";
 
-/// Fails with [`JournalError::Newer`] if a newer program has written tables or a checkpoint that this one does not know.
+/// Fails with [`JournalError::Newer`] if a newer program has written tables or a checkpoint that
+/// this one does not know.
 fn refuse_newer(connection: &Connection, path: &Path) -> Result<(), JournalError> {
     // An old file has no such table.
     let writer: Result<(String, u32), _> =
-        connection.query_row("SELECT version, checkpoint FROM writer", [], |row| Ok((row.get(0)?, row.get(1)?)));
-    let has_newer_checkpoint = writer.as_ref().is_ok_and(|(_, checkpoint)| *checkpoint > CHECKPOINT_VERSION);
+        connection.query_row("SELECT version, checkpoint FROM writer", [], |row| {
+            Ok((row.get(0)?, row.get(1)?))
+        });
+    let has_newer_checkpoint = writer
+        .as_ref()
+        .is_ok_and(|(_, checkpoint)| *checkpoint > CHECKPOINT_VERSION);
     if has_newer_checkpoint || applied(connection)? > MIGRATIONS.len() {
-        return Err(JournalError::Newer { file: path.display().to_string(), version: writer?.0 });
+        return Err(JournalError::Newer {
+            file: path.display().to_string(),
+            version: writer?.0,
+        });
     }
     Ok(())
 }
@@ -259,8 +307,16 @@ fn migrate(connection: &mut Connection) -> Result<(), JournalError> {
     for (index, sql) in MIGRATIONS.iter().enumerate().skip(done) {
         let transaction = connection.transaction()?;
         transaction.execute_batch(sql)?;
-        transaction.pragma_update(None, "user_version", i64::try_from(index + 1).unwrap_or(i64::MAX))?;
+        transaction.pragma_update(
+            None,
+            "user_version",
+            i64::try_from(index + 1).unwrap_or(i64::MAX),
+        )?;
         transaction.commit()?;
     }
-    if done < MIGRATIONS.len() { sign(connection) } else { Ok(()) }
+    if done < MIGRATIONS.len() {
+        sign(connection)
+    } else {
+        Ok(())
+    }
 }

@@ -1,8 +1,9 @@
-//! The thread that writes the journal. Each request gets an answer within a timeout, or [`JournalError::Blocked`].
+//! The thread that writes the journal. Each request gets an answer within a timeout, or
+//! [`JournalError::Blocked`].
 //!
-//! A disk can stop answering for ever: a suspended pool blocks `fsync` until it is cleared. So only this thread accesses the
-//! file, and the event loop stops waiting and continues from memory. While a request is not answered, the next ones fail at
-//! once, because the thread is blocked.
+//! A disk can stop answering for ever: a suspended pool blocks `fsync` until it is cleared. So only
+//! this thread accesses the file, and the event loop stops waiting and continues from memory. While
+//! a request is not answered, the next ones fail at once, because the thread is blocked.
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -70,15 +71,18 @@ impl Writer {
         };
         let busy = Arc::new(AtomicBool::new(false));
         let working = busy.clone();
-        std::thread::Builder::new().name("journal".into()).spawn(move || {
-            while let Ok(job) = queue.recv() {
-                file.work(job, &working);
-            }
-        })?;
+        std::thread::Builder::new()
+            .name("journal".into())
+            .spawn(move || {
+                while let Ok(job) = queue.recv() {
+                    file.work(job, &working);
+                }
+            })?;
         Ok(Writer { jobs, busy })
     }
 
-    /// Opens the file and reads back what an earlier process left. This may take long on a slow SD card.
+    /// Opens the file and reads back what an earlier process left. This may take long on a slow SD
+    /// card.
     ///
     /// # Errors
     /// Any [`JournalError`]. The router starts all the same.
@@ -89,17 +93,22 @@ impl Writer {
     /// Writes `entries`; on success they are on the disk.
     ///
     /// # Errors
-    /// Any [`JournalError`]. After [`JournalError::Blocked`] the rows may still reach the disk, later.
+    /// Any [`JournalError`]. After [`JournalError::Blocked`] the rows may still reach the disk,
+    /// later.
     pub async fn commit(&mut self, entries: Arc<Vec<Entry>>) -> Committed {
         self.begin_commit(entries).await
     }
 
     /// The same, but the thread begins at once, and the caller can do other work before it waits.
-    pub fn begin_commit(&mut self, entries: Arc<Vec<Entry>>) -> impl Future<Output = Committed> + use<> {
+    pub fn begin_commit(
+        &mut self,
+        entries: Arc<Vec<Entry>>,
+    ) -> impl Future<Output = Committed> + use<> {
         answer_within(DEADLINE, self.send(|reply| Job::Commit(entries, reply)))
     }
 
-    /// Has the journal copied before it is changed again. Requests fail for as long as the copy does.
+    /// Has the journal copied before it is changed again. Requests fail for as long as the copy
+    /// does.
     pub fn keep_copy(&mut self) {
         let _ = self.jobs.send(Job::KeepCopy);
     }
@@ -109,10 +118,12 @@ impl Writer {
     /// # Errors
     /// Any [`JournalError`].
     pub async fn prune(&mut self, now_ms: i64, keep: Keep) -> Committed {
-        self.ask(DEADLINE, |reply| Job::Tidy(now_ms, keep, reply)).await
+        self.ask(DEADLINE, |reply| Job::Tidy(now_ms, keep, reply))
+            .await
     }
 
-    /// Closes the file after the last commit: a clean end, which the next start can tell from a kill.
+    /// Closes the file after the last commit: a clean end, which the next start can tell from a
+    /// kill.
     ///
     /// # Errors
     /// Any [`JournalError`]; nothing is lost then, the next start only has more to read.
@@ -120,7 +131,11 @@ impl Writer {
         self.ask(DEADLINE, Job::Close).await
     }
 
-    async fn ask<T>(&mut self, limit: Duration, job: impl FnOnce(Reply<T>) -> Job) -> Result<T, JournalError> {
+    async fn ask<T>(
+        &mut self,
+        limit: Duration,
+        job: impl FnOnce(Reply<T>) -> Job,
+    ) -> Result<T, JournalError> {
         answer_within(limit, self.send(job)).await
     }
 
@@ -137,7 +152,9 @@ impl Writer {
 
 async fn answer_within<T>(limit: Duration, answer: Option<Awaited<T>>) -> Result<T, JournalError> {
     let done = timeout(limit, answer.ok_or(JournalError::Blocked)?).await;
-    done.ok().and_then(Result::ok).unwrap_or(Err(JournalError::Blocked))
+    done.ok()
+        .and_then(Result::ok)
+        .unwrap_or(Err(JournalError::Blocked))
 }
 
 /// The file as the thread sees it: closed after any error, opened again by the next request.
@@ -159,10 +176,16 @@ impl File {
         match job {
             Job::Recall(reply) => {
                 let done = self.with(|store| store.load());
-                answer(reply, busy, done.or_else(|failure| self.load_read_only(failure)));
+                answer(
+                    reply,
+                    busy,
+                    done.or_else(|failure| self.load_read_only(failure)),
+                );
             }
             Job::Commit(entries, reply) => {
-                let done = self.still_there().and_then(|()| self.with(|store| store.commit(&entries)));
+                let done = self
+                    .still_there()
+                    .and_then(|()| self.with(|store| store.commit(&entries)));
                 let done = done.map(|((), note)| note);
                 drop(entries);
                 answer(reply, busy, done);
@@ -172,7 +195,14 @@ impl File {
                     store.prune(now_ms, &keep)?;
                     store.bytes_in_use()
                 });
-                answer(reply, busy, done.map(|(bytes, note)| Note { bytes: Some(bytes), ..note }));
+                answer(
+                    reply,
+                    busy,
+                    done.map(|(bytes, note)| Note {
+                        bytes: Some(bytes),
+                        ..note
+                    }),
+                );
             }
             Job::KeepCopy => self.needs_copy = true,
             Job::Close(reply) => {
@@ -182,32 +212,50 @@ impl File {
         }
     }
 
-    /// Acknowledged alerts must be sent even if the disk is full, so a journal that cannot be written is still read.
+    /// Acknowledged alerts must be sent even if the disk is full, so a journal that cannot be
+    /// written is still read.
     fn load_read_only(&self, failure: JournalError) -> Result<(StoredState, Note), JournalError> {
         match failure {
             JournalError::Full | JournalError::ReadOnly | JournalError::Other(_) => {
                 let stored = Store::open_read_only(&self.directory).and_then(|store| store.load());
-                stored.map(|stored| (stored, Note::default())).map_err(|_| failure)
+                stored
+                    .map(|stored| (stored, Note::default()))
+                    .map_err(|_| failure)
             }
             other => Err(other),
         }
     }
 
-    fn with<T>(&mut self, work: impl FnOnce(&mut Store) -> Result<T, JournalError>) -> Result<(T, Note), JournalError> {
+    fn with<T>(
+        &mut self,
+        work: impl FnOnce(&mut Store) -> Result<T, JournalError>,
+    ) -> Result<(T, Note), JournalError> {
         let mut store = match self.store.take() {
             Some(store) => store,
             None => self.open()?,
         };
         self.corrupt = false;
-        let copied = if self.needs_copy { store.keep_copy() } else { Ok(()) };
+        let copied = if self.needs_copy {
+            store.keep_copy()
+        } else {
+            Ok(())
+        };
         // A corrupt file is kept as a whole.
         self.needs_copy = !matches!(copied, Ok(()) | Err(JournalError::Corrupt));
         let done = copied
             .and_then(|()| work(&mut store))
             .inspect_err(|failure| self.corrupt = matches!(failure, JournalError::Corrupt))?;
         self.store = Some(store);
-        self.loss_detector.iter_mut().for_each(LossDetector::written);
-        Ok((done, Note { lost: self.lost.take(), bytes: None }))
+        self.loss_detector
+            .iter_mut()
+            .for_each(LossDetector::written);
+        Ok((
+            done,
+            Note {
+                lost: self.lost.take(),
+                bytes: None,
+            },
+        ))
     }
 
     fn open(&mut self) -> Result<Store, JournalError> {
@@ -217,17 +265,26 @@ impl File {
         };
         let lost = self.loss_detector.insert(loss_detector).lost_while_closed();
         let begin_anew = self.corrupt || lost == Some(Loss::Deleted);
-        let (store, aside) =
-            if begin_anew { Store::replace(&self.directory)? } else { Store::open_or_replace(&self.directory)? };
-        let corrupt = aside.filter(|_| lost != Some(Loss::Deleted)).map(Loss::Corrupt);
+        let (store, aside) = if begin_anew {
+            Store::replace(&self.directory)?
+        } else {
+            Store::open_or_replace(&self.directory)?
+        };
+        let corrupt = aside
+            .filter(|_| lost != Some(Loss::Deleted))
+            .map(Loss::Corrupt);
         self.lost = corrupt.or(lost).or(self.lost.take());
         Ok(store)
     }
 
     /// Checks that the open file was not deleted. If it was, it is closed and the rest is renamed.
     fn still_there(&mut self) -> Result<(), JournalError> {
-        let Some((loss_detector, _)) = self.loss_detector.as_mut().zip(self.store.as_ref()) else { return Ok(()) };
-        let Some(lost) = loss_detector.lost_while_open() else { return Ok(()) };
+        let Some((loss_detector, _)) = self.loss_detector.as_mut().zip(self.store.as_ref()) else {
+            return Ok(());
+        };
+        let Some(lost) = loss_detector.lost_while_open() else {
+            return Ok(());
+        };
         self.store = None;
         if lost == Loss::Deleted {
             set_aside(&self.directory)?;
@@ -238,7 +295,9 @@ impl File {
 
     fn close(&mut self) -> Result<(), JournalError> {
         // In this order, so that a kill in between cannot look like a lost log.
-        self.loss_detector.iter_mut().for_each(LossDetector::closing);
+        self.loss_detector
+            .iter_mut()
+            .for_each(LossDetector::closing);
         self.store.take().map_or(Ok(()), Store::close)
     }
 }

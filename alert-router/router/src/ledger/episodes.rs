@@ -1,4 +1,5 @@
-//! Episodes for the pages: those that pass a filter, one with its steps and its webhook, and the times at which each place had one.
+//! Episodes for the pages: those that pass a filter, one with its steps and its webhook, and the
+//! times at which each place had one.
 
 use std::path::Path;
 
@@ -41,15 +42,30 @@ pub struct Filter {
 }
 
 impl Filter {
-    fn passes(&self, Listed { episode, severity, .. }: &Listed) -> bool {
-        let text = episode.alerts.iter().fold(episode.text.clone(), |text, name| text + " " + name).to_lowercase();
-        self.words.to_lowercase().split_whitespace().all(|word| text.contains(word))
+    fn passes(
+        &self,
+        Listed {
+            episode, severity, ..
+        }: &Listed,
+    ) -> bool {
+        let text = episode
+            .alerts
+            .iter()
+            .fold(episode.text.clone(), |text, name| text + " " + name)
+            .to_lowercase();
+        self.words
+            .to_lowercase()
+            .split_whitespace()
+            .all(|word| text.contains(word))
             && (self.severity.is_none() || self.severity == *severity)
-            && self.is_open.is_none_or(|is_open| is_open == episode.ended_ms.is_none())
+            && self
+                .is_open
+                .is_none_or(|is_open| is_open == episode.ended_ms.is_none())
     }
 }
 
-/// The newest episodes before event `before` that pass, at most `most`; and the event before which there may be more.
+/// The newest episodes before event `before` that pass, at most `most`; and the event before which
+/// there may be more.
 ///
 /// # Errors
 /// [`LedgerError`].
@@ -61,8 +77,15 @@ pub fn search(
 ) -> Result<(Vec<Listed>, Option<i64>), LedgerError> {
     let connection = open(directory)?;
     let (mut found, mut last) = (Vec::new(), before);
-    let tried = if *filter == Filter::default() { most } else { MAX_TRIED };
-    for (at, opened) in Opened::newest(&connection, before, tried + 1)?.into_iter().enumerate() {
+    let tried = if *filter == Filter::default() {
+        most
+    } else {
+        MAX_TRIED
+    };
+    for (at, opened) in Opened::newest(&connection, before, tried + 1)?
+        .into_iter()
+        .enumerate()
+    {
         if found.len() == most || at == tried {
             return Ok((found, Some(last)));
         }
@@ -70,25 +93,56 @@ pub fn search(
         found.extend(Some(listed(&connection, opened)?).filter(|listed| filter.passes(listed)));
     }
     // Only so many decisions were looked through.
-    let sql = format!("SELECT seq + 1 FROM decision WHERE seq < ?1 ORDER BY seq DESC LIMIT 1 OFFSET {LOOKED_THROUGH}");
-    Ok((found, connection.query_row(&sql, [before], |row| row.get(0)).optional()?))
+    let sql = format!(
+        "SELECT seq + 1 FROM decision WHERE seq < ?1 ORDER BY seq DESC LIMIT 1 OFFSET {LOOKED_THROUGH}"
+    );
+    Ok((
+        found,
+        connection
+            .query_row(&sql, [before], |row| row.get(0))
+            .optional()?,
+    ))
 }
 
 fn listed(connection: &Connection, opened: Opened) -> rusqlite::Result<Listed> {
-    let severity = severity(connection, &opened, next(connection, &opened.group, opened.seq)?)?;
-    let number = opened.reason.split(' ').nth(1).and_then(|number| number.parse().ok()).unwrap_or(0);
-    Ok(Listed { episode: opened.episode(connection)?, group: opened.group, number, severity })
+    let severity = severity(
+        connection,
+        &opened,
+        next(connection, &opened.group, opened.seq)?,
+    )?;
+    let number = opened
+        .reason
+        .split(' ')
+        .nth(1)
+        .and_then(|number| number.parse().ok())
+        .unwrap_or(0);
+    Ok(Listed {
+        episode: opened.episode(connection)?,
+        group: opened.group,
+        number,
+        severity,
+    })
 }
 
 /// The highest severity in the reasons of an episode's alerts: `the alert fires (critical)`.
-fn severity(connection: &Connection, opened: &Opened, next: i64) -> rusqlite::Result<Option<Severity>> {
+fn severity(
+    connection: &Connection,
+    opened: &Opened,
+    next: i64,
+) -> rusqlite::Result<Option<Severity>> {
     let sql = "SELECT DISTINCT reason FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN ('Fired', 'Refired') LIMIT 10";
     let mut statement = connection.prepare_cached(sql)?;
-    let reasons: Vec<String> =
-        statement.query_map((&opened.group, opened.seq, next), |row| row.get(0))?.collect::<Result<_, _>>()?;
-    let is_named =
-        |severity: &Severity| reasons.iter().any(|reason| reason.ends_with(&format!("({})", severity.as_str())));
-    Ok([Severity::Critical, Severity::Warning, Severity::Info].into_iter().find(is_named))
+    let reasons: Vec<String> = statement
+        .query_map((&opened.group, opened.seq, next), |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    let is_named = |severity: &Severity| {
+        reasons
+            .iter()
+            .any(|reason| reason.ends_with(&format!("({})", severity.as_str())))
+    };
+    Ok([Severity::Critical, Severity::Warning, Severity::Info]
+        .into_iter()
+        .find(is_named))
 }
 
 /// What the ledger has about one episode.
@@ -108,22 +162,48 @@ pub struct Recorded {
 ///
 /// # Errors
 /// [`LedgerError`].
-pub fn one(directory: &Path, group: &str, number: u64, seq: Option<i64>) -> Result<Option<Recorded>, LedgerError> {
+pub fn one(
+    directory: &Path,
+    group: &str,
+    number: u64,
+    seq: Option<i64>,
+) -> Result<Option<Recorded>, LedgerError> {
     let connection = open(directory)?;
     let sql = "SELECT seq, at_ms, grp, reason FROM decision WHERE grp = ?1 AND what = 'Opened'
                AND (seq = ?2 OR ?2 IS NULL AND reason LIKE ?3) ORDER BY seq DESC LIMIT 1";
-    let found = connection.query_row(sql, (group, seq, format!("episode {number} %")), Opened::read).optional()?;
+    let found = connection
+        .query_row(
+            sql,
+            (group, seq, format!("episode {number} %")),
+            Opened::read,
+        )
+        .optional()?;
     let Some(opened) = found else { return Ok(None) };
     let (seq, next) = (opened.seq, next(&connection, group, opened.seq)?);
     let sql = format!(
         "SELECT at_ms, reason FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN ('Acknowledged', 'Suppressed')
          ORDER BY seq LIMIT {MAX_STEPS}"
     );
-    let step = |row: &rusqlite::Row<'_>| Ok(Message { at_ms: row.get(0)?, text: row.get(1)? });
-    let steps = connection.prepare(&sql)?.query_map((group, seq, next), step)?.collect::<Result<_, _>>()?;
+    let step = |row: &rusqlite::Row<'_>| {
+        Ok(Message {
+            at_ms: row.get(0)?,
+            text: row.get(1)?,
+        })
+    };
+    let steps = connection
+        .prepare(&sql)?
+        .query_map((group, seq, next), step)?
+        .collect::<Result<_, _>>()?;
     let sql = "SELECT body FROM webhook WHERE seq = ?1 AND length(body) <= ?2";
-    let webhook = connection.query_row(sql, [seq, MAX_WEBHOOK], |row| row.get(0)).optional()?;
-    Ok(Some(Recorded { listed: listed(&connection, opened)?, is_latest: next == i64::MAX, steps, webhook }))
+    let webhook = connection
+        .query_row(sql, [seq, MAX_WEBHOOK], |row| row.get(0))
+        .optional()?;
+    Ok(Some(Recorded {
+        listed: listed(&connection, opened)?,
+        is_latest: next == i64::MAX,
+        steps,
+        webhook,
+    }))
 }
 
 /// The time in which a place had an episode.
@@ -149,24 +229,43 @@ pub fn troubles(directory: &Path) -> Result<Vec<Trouble>, LedgerError> {
     for opened in Opened::newest(&connection, i64::MAX, MAX_TRIED)? {
         let next = next(&connection, &opened.group, opened.seq)?;
         let severity = severity(&connection, &opened, next)?;
-        let is_info = severity == Some(Severity::Info) || opened.reason.contains(": maintenance until ");
-        let Some((place, _)) = opened.text().and_then(|text| text.split_once(": ")).filter(|_| !is_info) else {
+        let is_info =
+            severity == Some(Severity::Info) || opened.reason.contains(": maintenance until ");
+        let Some((place, _)) = opened
+            .text()
+            .and_then(|text| text.split_once(": "))
+            .filter(|_| !is_info)
+        else {
             continue;
         };
         let until_ms = match standing(&connection, &opened.group, opened.seq, next)? {
             (Standing::Firing | Standing::Unknown, _) => i64::MAX,
             (_, ended_ms) => ended_ms,
         };
-        troubles.push(Trouble { place: place.to_owned(), severity, from_ms: opened.at_ms, until_ms });
+        troubles.push(Trouble {
+            place: place.to_owned(),
+            severity,
+            from_ms: opened.at_ms,
+            until_ms,
+        });
     }
     Ok(troubles)
 }
 
-/// The severity and the text of each episode about which a message has rung since then, here or at the partner.
-pub(crate) fn rang(directory: &Path, since_ms: i64) -> Result<Vec<(Severity, String)>, LedgerError> {
+/// The severity and the text of each episode about which a message has rung since then, here or at
+/// the partner.
+pub(crate) fn rang(
+    directory: &Path,
+    since_ms: i64,
+) -> Result<Vec<(Severity, String)>, LedgerError> {
     let digests = [Digest::Storm, Digest::AlreadyFiring, Digest::Held].map(Kind::Digest);
-    let kinds = [Kind::Firing, Kind::Escalated, Kind::Joined, Kind::Reminder].into_iter().chain(digests);
-    let endings: Vec<&str> = kinds.map(Kind::description).chain(["the partner has sent it: a new message"]).collect();
+    let kinds = [Kind::Firing, Kind::Escalated, Kind::Joined, Kind::Reminder]
+        .into_iter()
+        .chain(digests);
+    let endings: Vec<&str> = kinds
+        .map(Kind::description)
+        .chain(["the partner has sent it: a new message"])
+        .collect();
     let sql = "SELECT reason FROM decision
                WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what = 'Delivered' AND at_ms >= ?4 AND target != ?5 LIMIT 1000";
     let connection = open(directory)?;
@@ -174,9 +273,15 @@ pub(crate) fn rang(directory: &Path, since_ms: i64) -> Result<Vec<(Severity, Str
     for opened in Opened::newest(&connection, i64::MAX, MAX_TRIED)? {
         let next = next(&connection, &opened.group, opened.seq)?;
         let keys = (&opened.group, opened.seq, next, since_ms, PREVIEW);
-        let reasons: Vec<String> = statement.query_map(keys, |row| row.get(0))?.collect::<Result<_, _>>()?;
+        let reasons: Vec<String> = statement
+            .query_map(keys, |row| row.get(0))?
+            .collect::<Result<_, _>>()?;
         let severity = severity(&connection, &opened, next)?.unwrap_or_default();
-        if severity > Severity::Info && reasons.iter().any(|reason| endings.iter().any(|end| reason.ends_with(end))) {
+        if severity > Severity::Info
+            && reasons
+                .iter()
+                .any(|reason| endings.iter().any(|end| reason.ends_with(end)))
+        {
             found.push((severity, opened.text().unwrap_or("an alert").to_owned()));
         }
     }

@@ -1,4 +1,5 @@
-//! What happened lately: every episode with what was sent about it, and the alerts that fired most often.
+//! What happened lately: every episode with what was sent about it, and the alerts that fired most
+//! often.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -17,8 +18,7 @@ const MESSAGES: i64 = 10;
 /// How many of the most frequent alerts are listed.
 const FREQUENT: i64 = 10;
 /// The decisions that say whether an episode goes on.
-const TURNS: &str =
-    "('Fired', 'Refired', 'Unknown', 'KnownAgain', 'Removed', 'NoLongerReported', 'Closed', 'Forgotten')";
+const TURNS: &str = "('Fired', 'Refired', 'Unknown', 'KnownAgain', 'Removed', 'NoLongerReported', 'Closed', 'Forgotten')";
 
 /// The time from the first firing alert of a group until none fires.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,7 +81,10 @@ pub struct Frequent {
 pub fn episodes(directory: &Path, before: i64, most: usize) -> Result<Vec<Episode>, LedgerError> {
     let connection = open(directory)?;
     let found = Opened::newest(&connection, before, most)?;
-    Ok(found.iter().map(|opened| opened.episode(&connection)).collect::<Result<_, _>>()?)
+    Ok(found
+        .iter()
+        .map(|opened| opened.episode(&connection))
+        .collect::<Result<_, _>>()?)
 }
 
 /// The decision that began an episode.
@@ -96,16 +99,31 @@ pub(super) struct Opened {
 impl Opened {
     /// Reads the columns `seq, at_ms, grp, reason`.
     pub(super) fn read(row: &Row<'_>) -> rusqlite::Result<Opened> {
-        Ok(Opened { seq: row.get(0)?, at_ms: row.get(1)?, group: row.get(2)?, reason: row.get(3)? })
+        Ok(Opened {
+            seq: row.get(0)?,
+            at_ms: row.get(1)?,
+            group: row.get(2)?,
+            reason: row.get(3)?,
+        })
     }
 
     /// The newest before event `before`.
-    pub(super) fn newest(connection: &Connection, before: i64, most: usize) -> rusqlite::Result<Vec<Opened>> {
+    pub(super) fn newest(
+        connection: &Connection,
+        before: i64,
+        most: usize,
+    ) -> rusqlite::Result<Vec<Opened>> {
         let sql = format!(
             "SELECT seq, at_ms, grp, reason FROM
              (SELECT * FROM decision WHERE seq < ?1 ORDER BY seq DESC LIMIT {LOOKED_THROUGH}) WHERE what = 'Opened' LIMIT ?2"
         );
-        connection.prepare(&sql)?.query_map([before, i64::try_from(most).unwrap_or(i64::MAX)], Opened::read)?.collect()
+        connection
+            .prepare(&sql)?
+            .query_map(
+                [before, i64::try_from(most).unwrap_or(i64::MAX)],
+                Opened::read,
+            )?
+            .collect()
     }
 
     /// What began. Older versions did not write it.
@@ -121,10 +139,14 @@ impl Opened {
         Ok(Episode {
             seq,
             at_ms: self.at_ms,
-            ended_ms: (!matches!(standing, Standing::Firing | Standing::Unknown)).then_some(since_ms),
+            ended_ms: (!matches!(standing, Standing::Firing | Standing::Unknown))
+                .then_some(since_ms),
             standing,
             gaps: gaps(connection, group, seq, next)?,
-            text: self.text().map_or_else(|| alerts.iter().cloned().collect::<Vec<_>>().join(", "), str::to_owned),
+            text: self.text().map_or_else(
+                || alerts.iter().cloned().collect::<Vec<_>>().join(", "),
+                str::to_owned,
+            ),
             alerts,
             messages: messages(connection, group, seq, next)?,
         })
@@ -134,19 +156,32 @@ impl Opened {
 /// The event that begins the next episode of a group.
 pub(super) fn next(connection: &Connection, group: &str, seq: i64) -> rusqlite::Result<i64> {
     let sql = "SELECT COALESCE(MIN(seq), ?3) FROM decision WHERE grp = ?1 AND seq > ?2 AND what = 'Opened'";
-    connection.prepare_cached(sql)?.query_row((group, seq, i64::MAX), |row| row.get(0))
+    connection
+        .prepare_cached(sql)?
+        .query_row((group, seq, i64::MAX), |row| row.get(0))
 }
 
 /// How the episode stands, and since when.
-pub(super) fn standing(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<(Standing, i64)> {
+pub(super) fn standing(
+    connection: &Connection,
+    group: &str,
+    seq: i64,
+    next: i64,
+) -> rusqlite::Result<(Standing, i64)> {
     let sql = format!(
         "SELECT what, at_ms FROM decision
          WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN {TURNS} ORDER BY seq DESC, n DESC LIMIT 2"
     );
     let row = |row: &Row<'_>| Ok((row.get(0)?, row.get(1)?));
-    let last: Vec<(String, i64)> =
-        connection.prepare_cached(&sql)?.query_map((group, seq, next), row)?.collect::<Result<_, _>>()?;
-    let standing = match last.iter().map(|(what, _)| what.as_str()).collect::<Vec<_>>()[..] {
+    let last: Vec<(String, i64)> = connection
+        .prepare_cached(&sql)?
+        .query_map((group, seq, next), row)?
+        .collect::<Result<_, _>>()?;
+    let standing = match last
+        .iter()
+        .map(|(what, _)| what.as_str())
+        .collect::<Vec<_>>()[..]
+    {
         ["Closed", "Removed"] => Standing::Removed,
         ["Closed", "NoLongerReported"] | ["Forgotten", ..] => Standing::NoLongerReported,
         ["Closed", ..] => Standing::Over,
@@ -157,42 +192,73 @@ pub(super) fn standing(connection: &Connection, group: &str, seq: i64, next: i64
 }
 
 /// When its data stayed away, and when it came back.
-fn gaps(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<Vec<Message>> {
+fn gaps(
+    connection: &Connection,
+    group: &str,
+    seq: i64,
+    next: i64,
+) -> rusqlite::Result<Vec<Message>> {
     let sql = format!(
         "SELECT at_ms, what = 'Unknown' FROM decision
          WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN ('Unknown', 'KnownAgain') ORDER BY seq DESC, n DESC LIMIT {MESSAGES}"
     );
     let row = |row: &Row<'_>| {
-        let text = if row.get(1)? { "no data, so it is unknown" } else { "data is back" };
-        Ok(Message { at_ms: row.get(0)?, text: text.into() })
+        let text = if row.get(1)? {
+            "no data, so it is unknown"
+        } else {
+            "data is back"
+        };
+        Ok(Message {
+            at_ms: row.get(0)?,
+            text: text.into(),
+        })
     };
-    connection.prepare_cached(&sql)?.query_map((group, seq, next), row)?.collect()
+    connection
+        .prepare_cached(&sql)?
+        .query_map((group, seq, next), row)?
+        .collect()
 }
 
 fn alerts(connection: &Connection, seq: i64) -> rusqlite::Result<BTreeSet<String>> {
     let sql = "SELECT DISTINCT name FROM alert WHERE seq = ?1 AND firing LIMIT 5";
-    connection.prepare_cached(sql)?.query_map([seq], |row| row.get(0))?.collect()
+    connection
+        .prepare_cached(sql)?
+        .query_map([seq], |row| row.get(0))?
+        .collect()
 }
 
-fn messages(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<Vec<Message>> {
+fn messages(
+    connection: &Connection,
+    group: &str,
+    seq: i64,
+    next: i64,
+) -> rusqlite::Result<Vec<Message>> {
     let sql = format!(
         "SELECT a.at_ms, a.target, a.what, a.outcome, a.detail FROM decision d JOIN attempt a ON a.seq = d.seq
          WHERE d.grp = ?1 AND d.seq >= ?2 AND d.seq < ?3 AND d.what = 'Started'
          AND a.target != ?4 AND a.what NOT IN ('edit', 'the card again') ORDER BY d.seq LIMIT {MESSAGES}"
     );
-    connection.prepare_cached(&sql)?.query_map((group, seq, next, PREVIEW), message)?.collect()
+    connection
+        .prepare_cached(&sql)?
+        .query_map((group, seq, next, PREVIEW), message)?
+        .collect()
 }
 
 fn message(row: &Row<'_>) -> rusqlite::Result<Message> {
     let (target, what): (String, String) = (row.get(1)?, row.get(2)?);
     let outcome: Option<String> = row.get(3)?;
-    let detail = row.get::<_, Option<String>>(4)?.filter(|detail| !detail.is_empty());
+    let detail = row
+        .get::<_, Option<String>>(4)?
+        .filter(|detail| !detail.is_empty());
     let failure = match outcome.as_deref() {
         Some("delivered") => String::new(),
         Some(outcome) => format!(", failed ({})", detail.as_deref().unwrap_or(outcome)),
         None => ", no answer yet".into(),
     };
-    Ok(Message { at_ms: row.get(0)?, text: format!("{target}: {what}{failure}") })
+    Ok(Message {
+        at_ms: row.get(0)?,
+        text: format!("{target}: {what}{failure}"),
+    })
 }
 
 /// The alerts that began to fire most often after `since_ms`.
@@ -206,20 +272,34 @@ pub fn frequent(directory: &Path, since_ms: i64) -> Result<Vec<Frequent>, Ledger
          WHERE firing AND at_ms >= ?1 AND name NOT IN ('Watchdog', 'InfoInhibitor')
          GROUP BY name ORDER BY count DESC, name LIMIT {FREQUENT}"
     );
-    let row = |row: &Row<'_>| Ok(Frequent { name: row.get(0)?, count: row.get(1)? });
-    Ok(open(directory)?.prepare(&sql)?.query_map([since_ms], row)?.collect::<Result<_, _>>()?)
+    let row = |row: &Row<'_>| {
+        Ok(Frequent {
+            name: row.get(0)?,
+            count: row.get(1)?,
+        })
+    };
+    Ok(open(directory)?
+        .prepare(&sql)?
+        .query_map([since_ms], row)?
+        .collect::<Result<_, _>>()?)
 }
 
 impl Episode {
     /// `15 min`, or that it goes on. An end that is no recovery is named.
     #[must_use]
     pub fn duration(&self) -> String {
-        let lasted = self.ended_ms.map(|ended| span(ended.saturating_sub(self.at_ms))).unwrap_or_default();
+        let lasted = self
+            .ended_ms
+            .map(|ended| span(ended.saturating_sub(self.at_ms)))
+            .unwrap_or_default();
         match self.standing {
             Standing::Firing if self.is_maintenance() => "goes on".into(),
             Standing::Firing => "still firing".into(),
             Standing::Unknown => {
-                format!("no data, unknown since {}", time(self.gaps.first().map_or(self.at_ms, |gap| gap.at_ms)))
+                format!(
+                    "no data, unknown since {}",
+                    time(self.gaps.first().map_or(self.at_ms, |gap| gap.at_ms))
+                )
             }
             Standing::Over => lasted,
             Standing::Removed => format!("removed after {lasted}"),
@@ -248,7 +328,13 @@ impl Episode {
 pub fn text(episodes: &[Episode], frequent: &[Frequent]) -> String {
     let mut text = String::new();
     for episode in episodes.iter().rev() {
-        let _ = writeln!(text, "{}  {}, {}", time(episode.at_ms), episode.text, episode.duration());
+        let _ = writeln!(
+            text,
+            "{}  {}, {}",
+            time(episode.at_ms),
+            episode.text,
+            episode.duration()
+        );
         for message in episode.timeline() {
             let _ = writeln!(text, "{}    {}", time(message.at_ms), message.text);
         }

@@ -33,8 +33,17 @@ pub struct LedgerReader {
 impl LedgerReader {
     /// Reads the journal in `directory`.
     #[must_use]
-    pub fn new(directory: PathBuf, shared: Arc<Shared>, secrets: Arc<Secrets>) -> Arc<LedgerReader> {
-        Arc::new(LedgerReader { directory, shared, secrets, places: Arc::new(Semaphore::new(READERS)) })
+    pub fn new(
+        directory: PathBuf,
+        shared: Arc<Shared>,
+        secrets: Arc<Secrets>,
+    ) -> Arc<LedgerReader> {
+        Arc::new(LedgerReader {
+            directory,
+            shared,
+            secrets,
+            places: Arc::new(Semaphore::new(READERS)),
+        })
     }
 
     /// A route at `path`.
@@ -53,12 +62,14 @@ impl LedgerReader {
         })
     }
 
-    /// A text that is made from the ledger, without secrets; or the answer that says why there is none.
+    /// A text that is made from the ledger, without secrets; or the answer that says why there is
+    /// none.
     pub(crate) async fn text(
         &self,
         read: impl FnOnce(&Path) -> Result<String, LedgerError> + Send + 'static,
     ) -> Result<String, Answer> {
-        // A read may block for ever if the disk does not answer, so the number of readers is limited.
+        // A read may block for ever if the disk does not answer, so the number of readers is
+        // limited.
         let Ok(Ok(place)) = timeout(DEADLINE, self.places.clone().acquire_owned()).await else {
             return Err(Answer::text(503, "the ledger is being read by others\n"));
         };
@@ -70,7 +81,11 @@ impl LedgerReader {
         &self,
         read: impl FnOnce(&Path) -> Result<T, LedgerError> + Send + 'static,
     ) -> Option<T> {
-        let read = async { self.read(self.places.clone().acquire_owned().await.ok()?, read).await.ok() };
+        let read = async {
+            self.read(self.places.clone().acquire_owned().await.ok()?, read)
+                .await
+                .ok()
+        };
         timeout(DEADLINE, read).await.ok()?
     }
 

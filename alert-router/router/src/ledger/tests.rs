@@ -6,14 +6,22 @@ use crate::journal::{Entry, Store};
 
 fn ledger(entries: &[Entry]) -> TempDir {
     let directory = TempDir::new().expect("a directory");
-    Store::open(directory.path()).and_then(|mut store| store.commit(entries)).expect("commits");
+    Store::open(directory.path())
+        .and_then(|mut store| store.commit(entries))
+        .expect("commits");
     directory
 }
 
 fn story() -> Vec<Entry> {
     let (delivery, source) = ("d1".to_owned(), "am".to_owned());
     vec![
-        Entry::Inbox(InboxRow { seq: 1, delivery, at_ms: 1_000, source, readable: true }),
+        Entry::Inbox(InboxRow {
+            seq: 1,
+            delivery,
+            at_ms: 1_000,
+            source,
+            readable: true,
+        }),
         Entry::Alert(AlertRow {
             seq: 1,
             n: 0,
@@ -64,7 +72,9 @@ fn story() -> Vec<Entry> {
 fn a_story_is_found_by_fingerprint_name_and_delivery() {
     let directory = ledger(&story());
     for query in ["f00d", "ZfsPoolDegraded", "d1"] {
-        let text = explain(directory.path(), query).expect("reads").expect("is known");
+        let text = explain(directory.path(), query)
+            .expect("reads")
+            .expect("is known");
         for words in [
             "received ZfsPoolDegraded (f00d) from am, firing",
             "opened, because an alert fires",
@@ -78,9 +88,20 @@ fn a_story_is_found_by_fingerprint_name_and_delivery() {
 
 /// A decision or an alert of the group `g1`, for the history.
 fn decision(seq: u64, what: &str, target: &str, reason: &str) -> Entry {
-    let (at_ms, group) = (i64::try_from(seq).expect("a small number") * 60_000, "g1".to_owned());
+    let (at_ms, group) = (
+        i64::try_from(seq).expect("a small number") * 60_000,
+        "g1".to_owned(),
+    );
     let (what, target, reason) = (what.to_owned(), target.to_owned(), reason.to_owned());
-    Entry::Decision(DecisionRow { seq, n: 0, at_ms, what, group, target, reason })
+    Entry::Decision(DecisionRow {
+        seq,
+        n: 0,
+        at_ms,
+        what,
+        group,
+        target,
+        reason,
+    })
 }
 
 #[test]
@@ -88,34 +109,66 @@ fn the_history_has_each_episode_with_its_end_and_messages() {
     let mut entries = story();
     entries.extend([
         decision(10, "Closed", "", "over"),
-        decision(20, "Opened", "", "episode 2 begins: odin: pool tank DEGRADED"),
+        decision(
+            20,
+            "Opened",
+            "",
+            "episode 2 begins: odin: pool tank DEGRADED",
+        ),
         decision(21, "Closed", "", "over"),
         decision(22, "Refired", "", "again"),
     ]);
     let directory = ledger(&entries);
     let found = history::episodes(directory.path(), i64::MAX, 10).expect("reads");
-    let told: Vec<_> = found.iter().map(|episode| (episode.text.as_str(), episode.duration())).collect();
+    let told: Vec<_> = found
+        .iter()
+        .map(|episode| (episode.text.as_str(), episode.duration()))
+        .collect();
     let goes_on = ("odin: pool tank DEGRADED", "still firing".to_owned());
     assert_eq!(told, [goes_on, ("ZfsPoolDegraded", "9 min".to_owned())]);
     assert_eq!(found[0].messages, []);
-    assert_eq!(found[1].messages[0].text, "phone: new message, failed (Discord 503)");
-    assert_eq!(history::episodes(directory.path(), 20, 10).expect("reads"), found[1..]);
+    assert_eq!(
+        found[1].messages[0].text,
+        "phone: new message, failed (Discord 503)"
+    );
+    assert_eq!(
+        history::episodes(directory.path(), 20, 10).expect("reads"),
+        found[1..]
+    );
 
     let frequent = history::frequent(directory.path(), 0).expect("reads");
-    assert_eq!(frequent, [history::Frequent { name: "ZfsPoolDegraded".into(), count: 1 }]);
-    assert_eq!(history::frequent(directory.path(), 2_000).expect("reads"), []);
+    assert_eq!(
+        frequent,
+        [history::Frequent {
+            name: "ZfsPoolDegraded".into(),
+            count: 1
+        }]
+    );
+    assert_eq!(
+        history::frequent(directory.path(), 2_000).expect("reads"),
+        []
+    );
 }
 
 #[test]
 fn troubles_show_what_was_not_delivered() {
-    assert!(troubles(ledger(&story()).path()).expect("reads").contains("retry after 2 s (Discord 503)"));
-    assert!(troubles(ledger(&[]).path()).expect("reads").contains("nothing went wrong"));
+    assert!(
+        troubles(ledger(&story()).path())
+            .expect("reads")
+            .contains("retry after 2 s (Discord 503)")
+    );
+    assert!(
+        troubles(ledger(&[]).path())
+            .expect("reads")
+            .contains("nothing went wrong")
+    );
 }
 
 #[test]
 fn json_goes_on_where_it_ended() {
     let directory = ledger(&story());
-    let first: serde_json::Value = serde_json::from_str(&since(directory.path(), 0).expect("reads")).expect("is JSON");
+    let first: serde_json::Value =
+        serde_json::from_str(&since(directory.path(), 0).expect("reads")).expect("is JSON");
     assert_eq!(first["next"], 2);
     assert_eq!(first["rows"].as_array().map(Vec::len), Some(4));
     let rest = since(directory.path(), 2).expect("reads");
@@ -125,5 +178,10 @@ fn json_goes_on_where_it_ended() {
 #[test]
 fn without_a_journal_it_says_so() {
     let directory = TempDir::new().expect("a directory");
-    assert!(explain(directory.path(), "x").expect_err("absent").to_string().starts_with("there is no journal at "));
+    assert!(
+        explain(directory.path(), "x")
+            .expect_err("absent")
+            .to_string()
+            .starts_with("there is no journal at ")
+    );
 }

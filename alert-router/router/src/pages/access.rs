@@ -55,7 +55,8 @@ impl Access {
     /// The response that refuses the request.
     pub fn command(&self, head: &Head) -> Result<(), Answer> {
         let local = self.key.as_ref().zip(head.header(LOCAL_HEADER));
-        let is_local = local.is_some_and(|(key, given)| local_proof(key).as_bytes().ct_eq(given.as_bytes()).into());
+        let is_local = local
+            .is_some_and(|(key, given)| local_proof(key).as_bytes().ct_eq(given.as_bytes()).into());
         let has_token = self.authentication.header().is_some();
         match (is_local, has_token) {
             (true, _) => Ok(()),
@@ -76,26 +77,49 @@ impl Access {
         if self.is_logged_in(head) {
             return Ok(());
         }
-        Err(redirect(&format!("{}{}", LOGIN_PATH, head.uri.path_and_query().map_or("/", |path| path.as_str()))))
+        Err(redirect(&format!(
+            "{}{}",
+            LOGIN_PATH,
+            head.uri.path_and_query().map_or("/", |path| path.as_str())
+        )))
     }
 
     /// Whether a browser has logged in, or need not.
     #[must_use]
     pub fn is_logged_in(&self, head: &Head) -> bool {
-        let headers = head.headers.get_all(header::COOKIE).into_iter().filter_map(|value| value.to_str().ok());
-        let mut cookies = headers.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-        !self.needs_login || cookies.any(|(name, value)| name == COOKIE && self.is_valid("login", value))
+        let headers = head
+            .headers
+            .get_all(header::COOKIE)
+            .into_iter()
+            .filter_map(|value| value.to_str().ok());
+        let mut cookies = headers
+            .flat_map(|line| line.split(';'))
+            .filter_map(|pair| pair.trim().split_once('='));
+        !self.needs_login
+            || cookies.any(|(name, value)| name == COOKIE && self.is_valid("login", value))
     }
 
     /// The value of `Set-Cookie` that logs a browser in.
     pub(super) fn cookie(&self, head: &Head) -> Option<HeaderValue> {
-        let (value, prefix, seconds) = (self.ticket("login", LOGIN), self.shared.prefix(), LOGIN.as_secs());
-        let secure = if head.header("x-forwarded-proto") == Some("https") { "; Secure" } else { "" };
-        format!("{COOKIE}={value}; Path={prefix}/; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}").try_into().ok()
+        let (value, prefix, seconds) = (
+            self.ticket("login", LOGIN),
+            self.shared.prefix(),
+            LOGIN.as_secs(),
+        );
+        let secure = if head.header("x-forwarded-proto") == Some("https") {
+            "; Secure"
+        } else {
+            ""
+        };
+        format!(
+            "{COOKIE}={value}; Path={prefix}/; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}"
+        )
+        .try_into()
+        .ok()
     }
 
-    /// The hidden field of a form. It keeps the pages of other sites from pressing the button: over plain HTTP, browsers do not say
-    /// where a request comes from.
+    /// The hidden field of a form. It keeps the pages of other sites from pressing the button: over
+    /// plain HTTP, browsers do not say where a request comes from.
     pub(super) fn form_ticket(&self) -> String {
         self.ticket("form", FORM)
     }
@@ -103,18 +127,25 @@ impl Access {
     /// Whether a person who may do so has pressed the button of one of our forms.
     #[must_use]
     pub fn is_pressed(&self, request: &Request) -> bool {
-        self.is_logged_in(&request.head) && field(request, "form").is_some_and(|ticket| self.is_valid("form", &ticket))
+        self.is_logged_in(&request.head)
+            && field(request, "form").is_some_and(|ticket| self.is_valid("form", &ticket))
     }
 
     /// `SECONDS.SIGNATURE`, valid for one purpose.
     fn ticket(&self, purpose: &str, valid: Duration) -> String {
         let until = self.now().after(valid).secs();
-        self.key.as_ref().map(|key| format!("{until}.{}", key.sign(&format!("{purpose}/{until}")))).unwrap_or_default()
+        self.key
+            .as_ref()
+            .map(|key| format!("{until}.{}", key.sign(&format!("{purpose}/{until}"))))
+            .unwrap_or_default()
     }
 
     fn is_valid(&self, purpose: &str, ticket: &str) -> bool {
         let path = format!("/{purpose}/{}", ticket.replacen('.', "/", 1));
-        self.key.as_ref().and_then(|key| key.parts(&path, self.now())).is_some_and(|parts| parts == [purpose])
+        self.key
+            .as_ref()
+            .and_then(|key| key.parts(&path, self.now()))
+            .is_some_and(|parts| parts == [purpose])
     }
 
     fn now(&self) -> Timestamp {
@@ -131,7 +162,11 @@ pub fn local_proof(key: &Key) -> String {
 /// Whether the router listens for other machines.
 #[must_use]
 pub fn is_open(config: &Config) -> bool {
-    let is_local = |address: &String| address.rsplit_once(':').is_some_and(|(host, _)| is_this_machine(host));
+    let is_local = |address: &String| {
+        address
+            .rsplit_once(':')
+            .is_some_and(|(host, _)| is_this_machine(host))
+    };
     !config.listen.iter().all(is_local)
 }
 
@@ -141,16 +176,24 @@ pub fn is_reachable(config: &Config) -> bool {
     is_open(config) || config.external_url.is_some()
 }
 
-/// What everybody who reaches the router can do to its alerts, as sentences. `web_config` is the value of `--web.config.file`. Blocks.
+/// What everybody who reaches the router can do to its alerts, as sentences. `web_config` is the
+/// value of `--web.config.file`. Blocks.
 #[must_use]
 pub fn warnings(config: &Config, web_config: Option<&Path>) -> Vec<String> {
-    warnings_with(config, WebConfig::find(web_config).ok().flatten().is_some_and(|file| file.has_users()))
+    warnings_with(
+        config,
+        WebConfig::find(web_config)
+            .ok()
+            .flatten()
+            .is_some_and(|file| file.has_users()),
+    )
 }
 
 /// The same, if it is known whether the pages have users.
 #[must_use]
 pub fn warnings_with(config: &Config, has_users: bool) -> Vec<String> {
-    let has_token = !config.endpoint.bearer_token_files.is_empty() || config.endpoint.basic_auth.is_some();
+    let has_token =
+        !config.endpoint.bearer_token_files.is_empty() || config.endpoint.basic_auth.is_some();
     let pages = (is_reachable(config) && config.login.is_none() && !(has_users && has_token)).then_some(
         "Everybody who reaches this router can start a maintenance, silence or close an alert, and reload it. Write `login: true` into its \
          configuration (Helm: router.login=true) and restart it, or `login: false` if that is intended.",
@@ -159,7 +202,11 @@ pub fn warnings_with(config: &Config, has_users: bool) -> Vec<String> {
         "Everybody who reaches `external_url` can send webhooks, also false ends of alerts. Set `endpoint.bearer_token_files` \
          (Helm: router.tokenSecret).",
     );
-    pages.into_iter().chain(webhooks).map(str::to_owned).collect()
+    pages
+        .into_iter()
+        .chain(webhooks)
+        .map(str::to_owned)
+        .collect()
 }
 
 #[cfg(test)]
@@ -176,12 +223,32 @@ mod tests {
             (format!("listen: [':19193']\n{token}"), false, 1),
             (format!("listen: [':19193']\n{token}"), true, 0),
             ("listen: [':19193']".into(), true, 1),
-            (format!("listen: [':19193']\n{token}\nlogin: true"), false, 0),
-            (format!("listen: [':19193']\n{token}\nlogin: false"), false, 0),
-            (format!("external_url: https://home.example.org/alerts\n{token}"), false, 1),
-            ("external_url: https://home.example.org/alerts\nlogin: true".into(), false, 1),
+            (
+                format!("listen: [':19193']\n{token}\nlogin: true"),
+                false,
+                0,
+            ),
+            (
+                format!("listen: [':19193']\n{token}\nlogin: false"),
+                false,
+                0,
+            ),
+            (
+                format!("external_url: https://home.example.org/alerts\n{token}"),
+                false,
+                1,
+            ),
+            (
+                "external_url: https://home.example.org/alerts\nlogin: true".into(),
+                false,
+                1,
+            ),
         ] {
-            assert_eq!(warnings_with(&parse("test", &text).unwrap(), has_users).len(), count, "{text} {has_users}");
+            assert_eq!(
+                warnings_with(&parse("test", &text).unwrap(), has_users).len(),
+                count,
+                "{text} {has_users}"
+            );
         }
     }
 }

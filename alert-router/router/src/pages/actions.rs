@@ -1,4 +1,5 @@
-//! The pages behind the links "I'm on it", "Silence 4 h" and "Removed?" in a message. The links are [`signed`].
+//! The pages behind the links "I'm on it", "Silence 4 h" and "Removed?" in a message. The links are
+//! [`signed`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,7 +24,11 @@ const SILENCE: Duration = Duration::from_secs(4 * 3600);
 #[must_use]
 pub fn links(key: Key, external_url: &str, can_silence: bool) -> ActionLinks {
     let url = format!("{}{PATH}", external_url.trim_end_matches('/'));
-    ActionLinks { url, can_silence, sign: Arc::new(move |path| key.sign(path)) }
+    ActionLinks {
+        url,
+        can_silence,
+        sign: Arc::new(move |path| key.sign(path)),
+    }
 }
 
 /// What the pages need.
@@ -53,7 +58,10 @@ impl Actions {
         let actions = Arc::new(self);
         let posted = actions.clone();
         [
-            Route::get(PATH, move |request| std::future::ready(actions.clone().page(&request))).and_below(),
+            Route::get(PATH, move |request| {
+                std::future::ready(actions.clone().page(&request))
+            })
+            .and_below(),
             Route::post(PATH, move |request| posted.clone().run(request)).and_below(),
         ]
     }
@@ -61,7 +69,11 @@ impl Actions {
     fn page(&self, request: &Request) -> Answer {
         match self.group(&request.head) {
             Ok((wish, group)) => {
-                let label = if wish.action == Action::Close { close::BUTTON } else { wish.action.label() };
+                let label = if wish.action == Action::Close {
+                    close::BUTTON
+                } else {
+                    wish.action.label()
+                };
                 let effect = match wish.action {
                     Action::Close => &close::effect(&group),
                     Action::Acknowledge => {
@@ -71,7 +83,14 @@ impl Actions {
                         "Alertmanager sends nothing about this for 4 hours. For a day or a week, and to undo it, press Details in the message."
                     }
                 };
-                answer(200, wish.action.label(), &Notice { button: Some(label), ..Notice::new(&group.line, effect) })
+                answer(
+                    200,
+                    wish.action.label(),
+                    &Notice {
+                        button: Some(label),
+                        ..Notice::new(&group.line, effect)
+                    },
+                )
             }
             Err(answer) => answer,
         }
@@ -88,8 +107,15 @@ impl Actions {
             }
             Action::Acknowledge => {
                 let event = Event::Acknowledged { group: wish.group };
-                self.submit(event, answer(200, "Noted", &Notice::new("Noted. There are no reminders for a day", "")))
-                    .await
+                self.submit(
+                    event,
+                    answer(
+                        200,
+                        "Noted",
+                        &Notice::new("Noted. There are no reminders for a day", ""),
+                    ),
+                )
+                .await
             }
             Action::Silence => self.silence(&group).await,
             Action::Close => {
@@ -107,16 +133,30 @@ impl Actions {
         if let Some(Suppression::Silenced(until)) = group.suppression
             && until > now
         {
-            let text = format!("This is silenced already, for another {}", ago(until.since(now)));
+            let text = format!(
+                "This is silenced already, for another {}",
+                ago(until.since(now))
+            );
             return answer(200, "Silenced", &Notice::new(&text, ""));
         }
         let until = now.after(SILENCE);
         let alerts = self.shared.engine().firing_labels(&group.id);
         if let Err(error) = silences::make(self.alertmanagers.as_ref(), alerts, until).await {
-            return answer(502, "Not silenced", &Notice::new("This was not silenced", &format!("{error:#}")));
+            return answer(
+                502,
+                "Not silenced",
+                &Notice::new("This was not silenced", &format!("{error:#}")),
+            );
         }
-        let event = Event::Suppressed { group: group.id.clone(), suppression: Some(Suppression::Silenced(until)) };
-        self.submit(event, answer(200, "Silenced", &Notice::new("Silenced for 4 hours", ""))).await
+        let event = Event::Suppressed {
+            group: group.id.clone(),
+            suppression: Some(Suppression::Silenced(until)),
+        };
+        self.submit(
+            event,
+            answer(200, "Silenced", &Notice::new("Silenced for 4 hours", "")),
+        )
+        .await
     }
 
     async fn submit(&self, event: Event, done: Answer) -> Answer {
@@ -126,19 +166,37 @@ impl Actions {
         }
     }
 
-    /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be done.
+    /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be
+    /// done.
     fn group(&self, head: &Head) -> Result<(Wish, FiringGroup), Answer> {
         if head.path() == EXAMPLE {
-            let text = &Notice::new("This button works only in the message", "Press it in the message on your phone.");
+            let text = &Notice::new(
+                "This button works only in the message",
+                "Press it in the message on your phone.",
+            );
             return Err(answer(403, "Only an example", text));
         }
         let Some(wish) = self.parse(head.path()) else {
-            let text = &Notice::new("This link is not valid any more", "Use the link in a newer message.");
+            let text = &Notice::new(
+                "This link is not valid any more",
+                "Use the link in a newer message.",
+            );
             return Err(answer(403, "Not valid", text));
         };
         let groups = self.shared.engine().firing_groups();
-        let group = groups.into_iter().find(|group| group.id == wish.group && group.episode == wish.episode);
-        let over = || answer(200, "Over", &Notice::new("This alert is closed", "Its message and the history say why."));
+        let group = groups
+            .into_iter()
+            .find(|group| group.id == wish.group && group.episode == wish.episode);
+        let over = || {
+            answer(
+                200,
+                "Over",
+                &Notice::new(
+                    "This alert is closed",
+                    "Its message and the history say why.",
+                ),
+            )
+        };
         let group = group.ok_or_else(over)?;
         if wish.action == Action::Close && group.unknown_alerts == 0 {
             return Err(answer(409, "Nothing to close", &close::nothing()));
@@ -148,10 +206,20 @@ impl Actions {
 
     /// What a path asks for: `/act/ACTION/GROUP/EPISODE/…`.
     fn parse(&self, path: &str) -> Option<Wish> {
-        let parts = self.key.parts(path.strip_prefix(PATH)?, self.shared.clock.now())?;
-        let [action, group, episode] = parts[..] else { return None };
-        let action = Action::WITH_CLOSE.into_iter().find(|known| known.word() == action)?;
-        Some(Wish { action, group: GroupId(group.to_owned()), episode: episode.parse().ok()? })
+        let parts = self
+            .key
+            .parts(path.strip_prefix(PATH)?, self.shared.clock.now())?;
+        let [action, group, episode] = parts[..] else {
+            return None;
+        };
+        let action = Action::WITH_CLOSE
+            .into_iter()
+            .find(|known| known.word() == action)?;
+        Some(Wish {
+            action,
+            group: GroupId(group.to_owned()),
+            episode: episode.parse().ok()?,
+        })
     }
 }
 

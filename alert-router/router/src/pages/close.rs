@@ -1,5 +1,6 @@
-//! Closes unknown alerts about a thing that was removed on purpose: the page `/close/GROUP/EPISODE`, and `POST /v1/close` for the
-//! command. An alert whose fault is seen cannot be closed. [`super::access`] guards both.
+//! Closes unknown alerts about a thing that was removed on purpose: the page
+//! `/close/GROUP/EPISODE`, and `POST /v1/close` for the command. An alert whose fault is seen
+//! cannot be closed. [`super::access`] guards both.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -14,7 +15,8 @@ use crate::event_loop::Stored;
 
 /// The path of the page.
 pub const PATH: &str = "/close";
-/// The path for commands. `?what=odin+tank` selects alerts, and `&all=1` allows it to select several.
+/// The path for commands. `?what=odin+tank` selects alerts, and `&all=1` allows it to select
+/// several.
 pub const API_PATH: &str = "/v1/close";
 /// The text of the button that does it.
 pub(super) const BUTTON: &str = "Close: it was removed";
@@ -24,13 +26,22 @@ const MAX_LISTED: usize = 50;
 /// The routes.
 #[must_use]
 pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
-    let (shown, posted, asked, access) =
-        (controls.clone(), controls.clone(), controls.clone(), controls.access.clone());
+    let (shown, posted, asked, access) = (
+        controls.clone(),
+        controls.clone(),
+        controls.clone(),
+        controls.access.clone(),
+    );
     [
-        Route::get(PATH, move |request| std::future::ready(show(&shown, &request.head))).and_below(),
+        Route::get(PATH, move |request| {
+            std::future::ready(show(&shown, &request.head))
+        })
+        .and_below(),
         Route::post(PATH, move |request| press(posted.clone(), request)).and_below(),
-        Route::post(API_PATH, move |request| command(asked.clone(), request.head))
-            .guard(move |head| access.command(head)),
+        Route::post(API_PATH, move |request| {
+            command(asked.clone(), request.head)
+        })
+        .guard(move |head| access.command(head)),
     ]
 }
 
@@ -42,8 +53,11 @@ pub fn path(group: &FiringGroup) -> Option<String> {
 
 /// What closing does to a group.
 pub(super) fn effect(group: &FiringGroup) -> String {
-    let which =
-        if is_partly_known(group) { " Only the alerts without data are closed; the others keep firing." } else { "" };
+    let which = if is_partly_known(group) {
+        " Only the alerts without data are closed; the others keep firing."
+    } else {
+        ""
+    };
     format!(
         "Close it only if its subject, such as a pool, was removed on purpose. The message will say \"removed\", not that it is healthy. If the fault is \
          seen again, the alert fires again.{which}"
@@ -52,25 +66,46 @@ pub(super) fn effect(group: &FiringGroup) -> String {
 
 /// Whether some of its alerts go on. The alert about a silent sender is closed as a whole.
 fn is_partly_known(group: &FiringGroup) -> bool {
-    group.unknown_since.is_none() && group.shared_labels.get("alertname").is_none_or(|name| name != "SenderSilent")
+    group.unknown_since.is_none()
+        && group
+            .shared_labels
+            .get("alertname")
+            .is_none_or(|name| name != "SenderSilent")
 }
 
 fn find(controls: &Controls, head: &Head) -> Result<FiringGroup, Answer> {
     let groups = controls.shared.engine().firing_groups();
-    let found = groups.into_iter().find(|group| path(group).is_some_and(|path| path == head.path()));
+    let found = groups
+        .into_iter()
+        .find(|group| path(group).is_some_and(|path| path == head.path()));
     found.ok_or_else(|| answer(409, &nothing(), head))
 }
 
 /// The page for a group without unknown alerts.
 pub(super) fn nothing() -> Notice<'static> {
-    Notice::new("There is nothing to close", "The alert has ended, or its data is back.")
+    Notice::new(
+        "There is nothing to close",
+        "The alert has ended, or its data is back.",
+    )
 }
 
 fn show(controls: &Controls, head: &Head) -> Answer {
-    match controls.access.page(head).and_then(|()| find(controls, head)) {
+    match controls
+        .access
+        .page(head)
+        .and_then(|()| find(controls, head))
+    {
         Ok(group) => {
             let (button, ticket) = (Some(BUTTON), Some(controls.access.form_ticket()));
-            answer(200, &Notice { button, ticket, ..Notice::new(without_mark(&group), &effect(&group)) }, head)
+            answer(
+                200,
+                &Notice {
+                    button,
+                    ticket,
+                    ..Notice::new(without_mark(&group), &effect(&group))
+                },
+                head,
+            )
         }
         Err(answer) => answer,
     }
@@ -79,20 +114,37 @@ fn show(controls: &Controls, head: &Head) -> Answer {
 async fn press(controls: Arc<Controls>, request: Request) -> Answer {
     let head = &request.head;
     if !controls.access.is_pressed(&request) {
-        return answer(403, &Notice::new("This page is not valid any more", "Open it again."), head);
+        return answer(
+            403,
+            &Notice::new("This page is not valid any more", "Open it again."),
+            head,
+        );
     }
     let group = match find(&controls, head) {
         Ok(group) => group,
         Err(answer) => return answer,
     };
     match close(&controls, &group).await {
-        Ok(()) => redirect(if back_to_wall(head).is_some() { "/wall" } else { "/" }),
+        Ok(()) => redirect(if back_to_wall(head).is_some() {
+            "/wall"
+        } else {
+            "/"
+        }),
         Err(reason) => answer(503, &Notice::new(&reason, ""), head),
     }
 }
 
 async fn close(controls: &Controls, group: &FiringGroup) -> Result<(), String> {
-    match controls.events.submit(Event::Removed { group: group.id.clone() }, Vec::new()).await {
+    match controls
+        .events
+        .submit(
+            Event::Removed {
+                group: group.id.clone(),
+            },
+            Vec::new(),
+        )
+        .await
+    {
         Ok(Stored::OnDisk | Stored::InMemory) => Ok(()),
         Ok(Stored::Refused) => Err("the router cannot store this now, try again".into()),
         Err(error) => Err(error.to_string()),
@@ -115,16 +167,33 @@ async fn command(controls: Arc<Controls>, head: Head) -> Answer {
 }
 
 /// The groups to close, or the answer that lists those to choose from.
-fn choose<'a>(groups: &'a [FiringGroup], what: &str, all: bool) -> Result<Vec<&'a FiringGroup>, Answer> {
+fn choose<'a>(
+    groups: &'a [FiringGroup],
+    what: &str,
+    all: bool,
+) -> Result<Vec<&'a FiringGroup>, Answer> {
     let is_named = |group: &&FiringGroup| {
-        let names = || group.shared_labels.values().chain(&group.host).chain([&group.id.0]);
-        what.split_whitespace().all(|word| names().any(|name| name.eq_ignore_ascii_case(word)))
+        let names = || {
+            group
+                .shared_labels
+                .values()
+                .chain(&group.host)
+                .chain([&group.id.0])
+        };
+        what.split_whitespace()
+            .all(|word| names().any(|name| name.eq_ignore_ascii_case(word)))
     };
-    let unknown: Vec<&FiringGroup> = groups.iter().filter(|group| group.unknown_alerts > 0).collect();
+    let unknown: Vec<&FiringGroup> = groups
+        .iter()
+        .filter(|group| group.unknown_alerts > 0)
+        .collect();
     let named: Vec<&FiringGroup> = unknown.iter().copied().filter(is_named).collect();
     let offer = match unknown.as_slice() {
         [] => "No alert is unknown.\n".to_owned(),
-        _ => format!("Unknown alerts; name one by its id, or by its host and labels:\n{}", list(&unknown)),
+        _ => format!(
+            "Unknown alerts; name one by its id, or by its host and labels:\n{}",
+            list(&unknown)
+        ),
     };
     Err(match named.len() {
         _ if what.trim().is_empty() => Answer::text(200, offer),
@@ -133,7 +202,13 @@ fn choose<'a>(groups: &'a [FiringGroup], what: &str, all: bool) -> Result<Vec<&'
             "this alert fires, and only an unknown one can be closed. Repair the fault, or silence it\n",
         ),
         0 => Answer::text(409, format!("no unknown alert matches. {offer}")),
-        2.. if !all => Answer::text(409, format!("several alerts match; name one, or add --all:\n{}", list(&named))),
+        2.. if !all => Answer::text(
+            409,
+            format!(
+                "several alerts match; name one, or add --all:\n{}",
+                list(&named)
+            ),
+        ),
         _ => return Ok(named),
     })
 }
@@ -141,7 +216,11 @@ fn choose<'a>(groups: &'a [FiringGroup], what: &str, all: bool) -> Result<Vec<&'
 fn list(groups: &[&FiringGroup]) -> String {
     let mut text = String::new();
     for group in groups.iter().take(MAX_LISTED) {
-        let part = if is_partly_known(group) { " (only its alerts without data)" } else { "" };
+        let part = if is_partly_known(group) {
+            " (only its alerts without data)"
+        } else {
+            ""
+        };
         let _ = writeln!(text, "  {}  {}{part}", group.id.0, group.line);
     }
     if groups.len() > MAX_LISTED {
@@ -151,5 +230,11 @@ fn list(groups: &[&FiringGroup]) -> String {
 }
 
 fn answer(status: u16, notice: &Notice<'_>, head: &Head) -> Answer {
-    signed::answer(status, "Close an alert", PATH, back_to_wall(head), &notice.to_string())
+    signed::answer(
+        status,
+        "Close an alert",
+        PATH,
+        back_to_wall(head),
+        &notice.to_string(),
+    )
 }

@@ -1,4 +1,5 @@
-//! The hosts that the router has heard of, to offer them for maintenance and to notice a typing error.
+//! The hosts that the router has heard of, to offer them for maintenance and to notice a typing
+//! error.
 
 use std::collections::BTreeSet;
 
@@ -23,10 +24,23 @@ impl Hosts {
     pub async fn known(shared: &Shared, prometheus: Option<&Prometheus>) -> Hosts {
         let mut names = BTreeSet::new();
         if let Some(prometheus) = prometheus {
-            names.extend(prometheus.numbers().await.tiles.iter().filter_map(|tile| tile.machine().map(str::to_owned)));
+            names.extend(
+                prometheus
+                    .numbers()
+                    .await
+                    .tiles
+                    .iter()
+                    .filter_map(|tile| tile.machine().map(str::to_owned)),
+            );
         }
         let is_complete = !names.is_empty();
-        names.extend(shared.engine().firing_groups().into_iter().filter_map(|group| group.host));
+        names.extend(
+            shared
+                .engine()
+                .firing_groups()
+                .into_iter()
+                .filter_map(|group| group.host),
+        );
         names.retain(|name| is_host(name));
         Hosts { names, is_complete }
     }
@@ -37,22 +51,37 @@ impl Hosts {
         if self.names.iter().any(|name| is_same(name, host)) {
             return None;
         }
-        let likeness = |name: &str| strsim::jaro_winkler(&short(name).to_lowercase(), &short(host).to_lowercase());
-        let nearest = self.names.iter().max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
-        Some(match nearest.filter(|name| likeness(name) >= MIN_SIMILARITY) {
-            Some(name) => format!("No host is known as {host}. Did you mean {name}?"),
-            None if self.is_complete => {
-                let some: Vec<&str> = self.names.iter().take(10).map(String::as_str).collect();
-                format!("No host is known as {host}. Known hosts include {}.", some.join(", "))
-            }
-            None => format!("The name {host} was not checked: the router has no list of hosts from Prometheus."),
-        })
+        let likeness = |name: &str| {
+            strsim::jaro_winkler(&short(name).to_lowercase(), &short(host).to_lowercase())
+        };
+        let nearest = self
+            .names
+            .iter()
+            .max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
+        Some(
+            match nearest.filter(|name| likeness(name) >= MIN_SIMILARITY) {
+                Some(name) => format!("No host is known as {host}. Did you mean {name}?"),
+                None if self.is_complete => {
+                    let some: Vec<&str> = self.names.iter().take(10).map(String::as_str).collect();
+                    format!(
+                        "No host is known as {host}. Known hosts include {}.",
+                        some.join(", ")
+                    )
+                }
+                None => format!(
+                    "The name {host} was not checked: the router has no list of hosts from Prometheus."
+                ),
+            },
+        )
     }
 }
 
 /// As the engine compares them: `odin` is `Odin.home.arpa`.
 fn is_same(one: &str, other: &str) -> bool {
-    let (one, other) = (format!("{}.", one.to_ascii_lowercase()), format!("{}.", other.to_ascii_lowercase()));
+    let (one, other) = (
+        format!("{}.", one.to_ascii_lowercase()),
+        format!("{}.", other.to_ascii_lowercase()),
+    );
     one.starts_with(&other) || other.starts_with(&one)
 }
 
@@ -62,11 +91,33 @@ mod tests {
 
     #[test]
     fn a_typing_error_gets_the_nearest_name() {
-        let hosts = Hosts { names: ["odin.home.arpa", "pi-2"].map(String::from).into(), is_complete: true };
-        assert_eq!((hosts.warning("Odin"), hosts.warning("pi-2.lan")), (None, None));
-        assert_eq!(hosts.warning("oddin").unwrap(), "No host is known as oddin. Did you mean odin.home.arpa?");
-        assert_eq!(hosts.warning("pi").unwrap(), "No host is known as pi. Did you mean pi-2?");
-        assert!(hosts.warning("nas").unwrap().ends_with("include odin.home.arpa, pi-2."));
-        assert!(Hosts::default().warning("nas").unwrap().contains("was not checked"));
+        let hosts = Hosts {
+            names: ["odin.home.arpa", "pi-2"].map(String::from).into(),
+            is_complete: true,
+        };
+        assert_eq!(
+            (hosts.warning("Odin"), hosts.warning("pi-2.lan")),
+            (None, None)
+        );
+        assert_eq!(
+            hosts.warning("oddin").unwrap(),
+            "No host is known as oddin. Did you mean odin.home.arpa?"
+        );
+        assert_eq!(
+            hosts.warning("pi").unwrap(),
+            "No host is known as pi. Did you mean pi-2?"
+        );
+        assert!(
+            hosts
+                .warning("nas")
+                .unwrap()
+                .ends_with("include odin.home.arpa, pi-2.")
+        );
+        assert!(
+            Hosts::default()
+                .warning("nas")
+                .unwrap()
+                .contains("was not checked")
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The page `/login`: a browser logs in with a code that `gjallarhorn-router login` prints.
 //!
-//! There is no password to store, or to type on a display without a keyboard: the page has keys for the digits. A code is used once,
-//! and ends after a few minutes or wrong tries. While there is none, there is nothing to guess.
+//! There is no password to store, or to type on a display without a keyboard: the page has keys for
+//! the digits. A code is used once, and ends after a few minutes or wrong tries. While there is
+//! none, there is nothing to guess.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -44,15 +45,27 @@ impl Code {
         let mut bytes = [0; 8];
         SystemRandom::new().fill(&mut bytes).ok()?;
         let digits = format!("{:0DIGITS$}", u64::from_le_bytes(bytes) % 100_000_000);
-        Some(Code { digits, until: now + VALID, tries: TRIES })
+        Some(Code {
+            digits,
+            until: now + VALID,
+            tries: TRIES,
+        })
     }
 }
 
 /// Whether `typed` is the code, which is then used up.
 fn redeem(waiting: &mut Option<Code>, typed: &str, now: Instant) -> bool {
-    let Some(code) = waiting.take().filter(|code| now < code.until && code.tries > 0) else { return false };
+    let Some(code) = waiting
+        .take()
+        .filter(|code| now < code.until && code.tries > 0)
+    else {
+        return false;
+    };
     let is_right = bool::from(code.digits.as_bytes().ct_eq(typed.as_bytes()));
-    *waiting = (!is_right).then(|| Code { tries: code.tries - 1, ..code });
+    *waiting = (!is_right).then(|| Code {
+        tries: code.tries - 1,
+        ..code
+    });
     is_right
 }
 
@@ -60,11 +73,20 @@ impl Login {
     /// The routes.
     #[must_use]
     pub fn routes(access: &Arc<Access>) -> [Route; 3] {
-        let shown = Arc::new(Login { access: access.clone(), code: Mutex::default() });
+        let shown = Arc::new(Login {
+            access: access.clone(),
+            code: Mutex::default(),
+        });
         let (posted, asked, guard) = (shown.clone(), shown.clone(), access.clone());
         [
-            Route::get(PATH, move |request| std::future::ready(shown.show(&request.head))).and_below(),
-            Route::post(PATH, move |request| std::future::ready(posted.press(&request))).and_below(),
+            Route::get(PATH, move |request| {
+                std::future::ready(shown.show(&request.head))
+            })
+            .and_below(),
+            Route::post(PATH, move |request| {
+                std::future::ready(posted.press(&request))
+            })
+            .and_below(),
             Route::post(CODE_PATH, move |_| std::future::ready(asked.new_code()))
                 .guard(move |head| guard.command(head)),
         ]
@@ -76,10 +98,16 @@ impl Login {
 
     fn new_code(&self) -> Answer {
         if !self.access.needs_login {
-            return Answer::text(409, "this router needs no login: its configuration does not have `login: true`\n");
+            return Answer::text(
+                409,
+                "this router needs no login: its configuration does not have `login: true`\n",
+            );
         }
         let Some(code) = Code::new(Instant::now()).filter(|_| self.access.key.is_some()) else {
-            return Answer::text(503, "nobody can log in, because the router cannot write its key to `state_dir`\n");
+            return Answer::text(
+                503,
+                "nobody can log in, because the router cannot write its key to `state_dir`\n",
+            );
         };
         let (first, second) = code.digits.split_at(DIGITS / 2);
         let text = format!(
@@ -91,14 +119,25 @@ impl Login {
     }
 
     fn show(&self, head: &Head) -> Answer {
-        if self.access.is_logged_in(head) { redirect(&next(head)) } else { page(200, "", head) }
+        if self.access.is_logged_in(head) {
+            redirect(&next(head))
+        } else {
+            page(200, "", head)
+        }
     }
 
     /// A key of the page adds a digit or deletes one. The last digit logs in.
     fn press(&self, request: &Request) -> Answer {
-        let (head, key) = (&request.head, field(request, "key").unwrap_or("enter".into()));
+        let (head, key) = (
+            &request.head,
+            field(request, "key").unwrap_or("enter".into()),
+        );
         let typed = field(request, "code").unwrap_or_default() + key.as_ref();
-        let mut typed: String = typed.chars().filter(char::is_ascii_digit).take(DIGITS).collect();
+        let mut typed: String = typed
+            .chars()
+            .filter(char::is_ascii_digit)
+            .take(DIGITS)
+            .collect();
         if key == "back" {
             typed.pop();
         }
@@ -118,8 +157,18 @@ impl Login {
 
 /// Where the browser wanted to go: always a path of this site.
 fn next(head: &Head) -> String {
-    let path = head.path().strip_prefix(PATH).unwrap_or_default().trim_start_matches(['/', '\\']);
-    format!("/{path}{}", head.uri.query().map(|query| format!("?{query}")).unwrap_or_default())
+    let path = head
+        .path()
+        .strip_prefix(PATH)
+        .unwrap_or_default()
+        .trim_start_matches(['/', '\\']);
+    format!(
+        "/{path}{}",
+        head.uri
+            .query()
+            .map(|query| format!("?{query}"))
+            .unwrap_or_default()
+    )
 }
 
 #[derive(Template)]
@@ -130,7 +179,11 @@ struct Page<'a> {
 }
 
 fn page(status: u16, typed: &str, head: &Head) -> Answer {
-    let body = Page { typed, is_refused: status == 403 }.to_string();
+    let body = Page {
+        typed,
+        is_refused: status == 403,
+    }
+    .to_string();
     signed::answer(status, "Log in", PATH, super::back_to_wall(head), &body)
 }
 
@@ -141,9 +194,11 @@ mod tests {
     #[test]
     fn a_code_ends_with_its_use_its_time_and_its_tries() {
         let now = Instant::now();
-        for (wrong_tries, later, is_accepted) in
-            [(TRIES - 1, VALID / 2, true), (TRIES, Duration::ZERO, false), (0, VALID, false)]
-        {
+        for (wrong_tries, later, is_accepted) in [
+            (TRIES - 1, VALID / 2, true),
+            (TRIES, Duration::ZERO, false),
+            (0, VALID, false),
+        ] {
             let mut waiting = Code::new(now);
             let digits = waiting.as_ref().unwrap().digits.clone();
             assert!((0..wrong_tries).all(|_| !redeem(&mut waiting, "", now)));

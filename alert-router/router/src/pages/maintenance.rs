@@ -1,6 +1,7 @@
 //! The page `/maintenance`: holds the messages about a host while a person works on it.
 //!
-//! It lists the hosts with links for the usual times. Each leads to a page with one button, which does it. [`super::access`] guards them.
+//! It lists the hosts with links for the usual times. Each leads to a page with one button, which
+//! does it. [`super::access`] guards them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -56,13 +57,27 @@ async fn show(controls: Arc<Controls>, head: Head) -> Answer {
 
 async fn run(controls: Arc<Controls>, request: Request) -> Answer {
     let head = &request.head;
-    let Some(Wish { host, minutes }) = parse(head.path()).filter(|_| controls.access.is_pressed(&request)) else {
+    let Some(Wish { host, minutes }) =
+        parse(head.path()).filter(|_| controls.access.is_pressed(&request))
+    else {
         return expired(head);
     };
-    let until = controls.shared.clock.now().after(Duration::from_secs(minutes * 60));
-    match controls.events.submit(Event::Maintenance { host, until }, Vec::new()).await {
+    let until = controls
+        .shared
+        .clock
+        .now()
+        .after(Duration::from_secs(minutes * 60));
+    match controls
+        .events
+        .submit(Event::Maintenance { host, until }, Vec::new())
+        .await
+    {
         // The page that follows shows it.
-        Ok(_) => redirect(if back_to_wall(head).is_some() { "/wall" } else { PATH }),
+        Ok(_) => redirect(if back_to_wall(head).is_some() {
+            "/wall"
+        } else {
+            PATH
+        }),
         Err(error) => answer(503, &Notice::new(&error.to_string(), ""), head),
     }
 }
@@ -70,14 +85,34 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
 /// All hosts that are known, and the one that a person has typed.
 async fn list(controls: &Controls, head: &Head) -> Answer {
     let known = controls.hosts().await;
-    let typed = head.query_decoded("host").map(|host| host.trim().to_owned());
+    let typed = head
+        .query_decoded("host")
+        .map(|host| host.trim().to_owned());
     let is_typed_wrong = typed.as_ref().is_some_and(|host| !is_host(host));
-    let mut hosts: BTreeMap<String, Option<Timestamp>> =
-        known.names.into_iter().chain(typed).map(|host| (host, None)).collect();
+    let mut hosts: BTreeMap<String, Option<Timestamp>> = known
+        .names
+        .into_iter()
+        .chain(typed)
+        .map(|host| (host, None))
+        .collect();
     let now = controls.shared.clock.now();
-    hosts.extend(controls.shared.engine().maintenance(now).map(|(host, until)| (host.to_owned(), Some(until))));
+    hosts.extend(
+        controls
+            .shared
+            .engine()
+            .maintenance(now)
+            .map(|(host, until)| (host.to_owned(), Some(until))),
+    );
     hosts.retain(|host, _| is_host(host));
-    answer(200, &List { hosts, is_typed_wrong, from: from(head) }, head)
+    answer(
+        200,
+        &List {
+            hosts,
+            is_typed_wrong,
+            from: from(head),
+        },
+        head,
+    )
 }
 
 #[derive(Template)]
@@ -91,9 +126,18 @@ struct List {
 
 /// What a path asks for: `/maintenance/HOST/MINUTES`.
 fn parse(path: &str) -> Option<Wish> {
-    let (host, minutes) = path.strip_prefix(PATH)?.strip_prefix('/')?.split_once('/')?;
-    let minutes = minutes.parse().ok().filter(|minutes| *minutes == 0 || TIMES.contains(minutes))?;
-    is_host(host).then(|| Wish { host: host.to_owned(), minutes })
+    let (host, minutes) = path
+        .strip_prefix(PATH)?
+        .strip_prefix('/')?
+        .split_once('/')?;
+    let minutes = minutes
+        .parse()
+        .ok()
+        .filter(|minutes| *minutes == 0 || TIMES.contains(minutes))?;
+    is_host(host).then(|| Wish {
+        host: host.to_owned(),
+        minutes,
+    })
 }
 
 async fn confirm(controls: &Controls, wish: &Wish, head: &Head) -> Answer {
@@ -107,14 +151,26 @@ async fn confirm(controls: &Controls, wish: &Wish, head: &Head) -> Answer {
         ),
     };
     let ticket = Some(controls.access.form_ticket());
-    answer(200, &Notice { warning, button: Some(button), ticket, ..Notice::new(&question, "") }, head)
+    answer(
+        200,
+        &Notice {
+            warning,
+            button: Some(button),
+            ticket,
+            ..Notice::new(&question, "")
+        },
+        head,
+    )
 }
 
 fn expired(head: &Head) -> Answer {
     let list = format!("{PATH}{}", from(head));
     answer(
         403,
-        &Notice { link: Some((&list, "Choose again")), ..Notice::new("This page is not valid any more", "") },
+        &Notice {
+            link: Some((&list, "Choose again")),
+            ..Notice::new("This page is not valid any more", "")
+        },
         head,
     )
 }
@@ -125,7 +181,13 @@ fn from(head: &Head) -> &'static str {
 }
 
 fn answer(status: u16, body: &impl Template, head: &Head) -> Answer {
-    signed::answer(status, "Maintenance", PATH, back_to_wall(head), &body.to_string())
+    signed::answer(
+        status,
+        "Maintenance",
+        PATH,
+        back_to_wall(head),
+        &body.to_string(),
+    )
 }
 
 /// Deprecated: use [`routes`]. The page without a login.
@@ -147,6 +209,9 @@ impl Maintenance {
     pub fn routes(self) -> [Route; 2] {
         let nobody = Authentication::new(&Endpoint::default(), Arc::default());
         let controls = Controls::plain(&self.shared, &self.events, nobody, Some(self.key));
-        routes(&Arc::new(Controls { prometheus: self.prometheus, ..controls }))
+        routes(&Arc::new(Controls {
+            prometheus: self.prometheus,
+            ..controls
+        }))
     }
 }

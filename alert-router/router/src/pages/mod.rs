@@ -1,8 +1,11 @@
-//! The router's HTML pages, for phones and small displays (800×480). They load nothing, and only the wall page has a script.
+//! The router's HTML pages, for phones and small displays (800×480). They load nothing, and only
+//! the wall page has a script.
 //!
-//! Each module fills the template of its name, which escapes every value. `safe` is only for markup of this program.
+//! Each module fills the template of its name, which escapes every value. `safe` is only for markup
+//! of this program.
 //!
-//! They link to each other by paths that begin with `/`. The server puts the path of `external_url` before these.
+//! They link to each other by paths that begin with `/`. The server puts the path of `external_url`
+//! before these.
 
 pub mod access;
 pub mod actions;
@@ -58,8 +61,18 @@ impl Controls {
         authentication: Authentication,
         key: Option<signed::Key>,
     ) -> Controls {
-        let access = Arc::new(Access { needs_login: false, key, authentication, shared: shared.clone() });
-        Controls { access, shared: shared.clone(), events: events.clone(), prometheus: Arc::default() }
+        let access = Arc::new(Access {
+            needs_login: false,
+            key,
+            authentication,
+            shared: shared.clone(),
+        });
+        Controls {
+            access,
+            shared: shared.clone(),
+            events: events.clone(),
+            prometheus: Arc::default(),
+        }
     }
 
     /// The hosts that are known.
@@ -70,15 +83,21 @@ impl Controls {
 
 /// Sends the browser on to another path.
 fn redirect(path: &str) -> Answer {
-    Answer::text(303, "").with(header::LOCATION, path.try_into().unwrap_or(HeaderValue::from_static("/")))
+    Answer::text(303, "").with(
+        header::LOCATION,
+        path.try_into().unwrap_or(HeaderValue::from_static("/")),
+    )
 }
 
 /// A field of a form.
 fn field<'a>(request: &'a Request, name: &str) -> Option<Cow<'a, str>> {
-    form_urlencoded::parse(&request.body).find(|(key, _)| key == name).map(|(_, value)| value)
+    form_urlencoded::parse(&request.body)
+        .find(|(key, _)| key == name)
+        .map(|(_, value)| value)
 }
 
-/// The refresh of a page that was opened on the display on the wall, which returns to the alerts by itself.
+/// The refresh of a page that was opened on the display on the wall, which returns to the alerts by
+/// itself.
 fn back_to_wall(head: &Head) -> Option<&'static str> {
     (head.query("from") == Some("wall")).then_some(runbooks::BACK)
 }
@@ -88,7 +107,10 @@ fn back_to_wall(head: &Head) -> Option<&'static str> {
 pub fn answer(page: String) -> Answer {
     const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; base-uri 'none'; \
                           form-action 'none'; frame-ancestors 'none'";
-    Answer::html(200, page).with(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY))
+    Answer::html(200, page).with(
+        header::CONTENT_SECURITY_POLICY,
+        HeaderValue::from_static(POLICY),
+    )
 }
 
 /// Escapes text for HTML.

@@ -19,6 +19,10 @@ pub(super) struct Notice<'a> {
 
 impl<'a> Notice<'a> {
     pub(super) fn new(heading: &'a str, text: &'a str) -> Self {
-        Notice { heading, text, ..Notice::default() }
+        Notice {
+            heading,
+            text,
+            ..Notice::default()
+        }
     }
 }

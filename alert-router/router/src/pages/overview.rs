@@ -1,4 +1,5 @@
-//! `GET /v1/status`: the hosts, what is open, and whether alerts are known to arrive. The command `status` prints it.
+//! `GET /v1/status`: the hosts, what is open, and whether alerts are known to arrive. The command
+//! `status` prints it.
 
 use std::sync::Arc;
 
@@ -11,8 +12,7 @@ use crate::api::prometheus::{Series, query};
 
 pub(crate) const PATH: &str = "/v1/status";
 /// The jobs are those of the rules.
-const EXPORTERS: &str =
-    r#"{__name__=~"up|gjallarhorn_build_info|gjallarhorn_role_active",job=~".*gjallarhorn-exporter.*"}"#;
+const EXPORTERS: &str = r#"{__name__=~"up|gjallarhorn_build_info|gjallarhorn_role_active",job=~".*gjallarhorn-exporter.*"}"#;
 
 /// The body. `docs/router.md` describes its fields.
 #[derive(Debug, Serialize, Deserialize)]
@@ -71,10 +71,20 @@ pub(crate) async fn overview(controls: &Controls) -> Overview {
     let (hosts, shared) = (hosts(controls).await, &controls.shared);
     let (now, mut problems) = (shared.clock.now(), status::problems(shared));
     let hosts = hosts.map_err(|why| problems.push(why)).unwrap_or_default();
-    let watchdog_age_seconds = shared.arrived().senders.iter().filter_map(|sender| sender.watchdog_age_seconds).min();
+    let watchdog_age_seconds = shared
+        .arrived()
+        .senders
+        .iter()
+        .filter_map(|sender| sender.watchdog_age_seconds)
+        .min();
     let groups = shared.engine().firing_groups();
-    let troubles = || groups.iter().filter(|group| group.severity > Severity::Info);
-    let sees_all = problems.is_empty() && watchdog_age_seconds.is_some() && hosts.iter().all(|host| host.up);
+    let troubles = || {
+        groups
+            .iter()
+            .filter(|group| group.severity > Severity::Info)
+    };
+    let sees_all =
+        problems.is_empty() && watchdog_age_seconds.is_some() && hosts.iter().all(|host| host.up);
     let state = if troubles().any(|group| group.unknown_since.is_none()) {
         State::Faulty
     } else if sees_all && troubles().next().is_none() {
@@ -91,34 +101,67 @@ pub(crate) async fn overview(controls: &Controls) -> Overview {
         unknown: group.unknown_since.is_some(),
         muted: group.suppression.is_some() || group.maintenance_until.is_some_and(|end| end > now),
     };
-    let (version, open) = (env!("CARGO_PKG_VERSION").to_owned(), groups.into_iter().map(open).collect());
-    Overview { state, version, hosts, open, watchdog_age_seconds, problems }
+    let (version, open) = (
+        env!("CARGO_PKG_VERSION").to_owned(),
+        groups.into_iter().map(open).collect(),
+    );
+    Overview {
+        state,
+        version,
+        hosts,
+        open,
+        watchdog_age_seconds,
+        problems,
+    }
 }
 
 /// The error is a sentence that says why none is known.
 async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
     let Some(prometheus) = controls.prometheus.as_ref() else {
-        return Err("The hosts are not known, because the configuration has no `prometheus`.".into());
+        return Err(
+            "The hosts are not known, because the configuration has no `prometheus`.".into(),
+        );
     };
-    let all =
-        query(prometheus.api(), EXPORTERS).await.map_err(|why| format!("Prometheus cannot be reached ({why})."))?;
-    let mut hosts: Vec<Host> =
-        all.iter().filter(|one| label(one, "__name__") == "up").map(|up| host(up, &all)).collect();
+    let all = query(prometheus.api(), EXPORTERS)
+        .await
+        .map_err(|why| format!("Prometheus cannot be reached ({why})."))?;
+    let mut hosts: Vec<Host> = all
+        .iter()
+        .filter(|one| label(one, "__name__") == "up")
+        .map(|up| host(up, &all))
+        .collect();
     hosts.sort();
-    if hosts.is_empty() { Err("Prometheus scrapes no exporter.".into()) } else { Ok(hosts) }
+    if hosts.is_empty() {
+        Err("Prometheus scrapes no exporter.".into())
+    } else {
+        Ok(hosts)
+    }
 }
 
 fn host(up: &Series, all: &[Series]) -> Host {
     let (name, job) = (label(up, "instance"), label(up, "job"));
     let values = |metric: &str, of: &str| -> Vec<String> {
-        let is_meant =
-            |one: &&Series| ["__name__", "instance", "job"].map(|key| label(one, key)) == [metric, name, job];
-        all.iter().filter(is_meant).filter(|one| one.value.1 == "1").map(|one| label(one, of).to_owned()).collect()
+        let is_meant = |one: &&Series| {
+            ["__name__", "instance", "job"].map(|key| label(one, key)) == [metric, name, job]
+        };
+        all.iter()
+            .filter(is_meant)
+            .filter(|one| one.value.1 == "1")
+            .map(|one| label(one, of).to_owned())
+            .collect()
     };
-    let (version, mut roles) =
-        (values("gjallarhorn_build_info", "version").pop(), values("gjallarhorn_role_active", "role"));
+    let (version, mut roles) = (
+        values("gjallarhorn_build_info", "version").pop(),
+        values("gjallarhorn_role_active", "role"),
+    );
     roles.sort();
-    Host { name: name.to_owned(), job: job.to_owned(), up: up.value.1 == "1", version, roles }
+    Host {
+        name: name.to_owned(),
+        job: job.to_owned(),
+        up: up.value.1 == "1",
+        version,
+        roles,
+    }
 }
 
 fn label<'a>(series: &'a Series, name: &str) -> &'a str {

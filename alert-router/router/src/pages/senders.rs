@@ -21,7 +21,10 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
         )
     };
     let mut problems: Vec<String> = shown(&report).into_iter().map(refused).collect();
-    for (name, _) in senders.iter().filter(|(name, status)| !status.silent && shared.engine().lacks_rules(name)) {
+    for (name, _) in senders
+        .iter()
+        .filter(|(name, status)| !status.silent && shared.engine().lacks_rules(name))
+    {
         problems.push(format!(
             "{name} sends only the Watchdog alert of another project, so Gjallarhorn's alerts may be unable to fire."
         ));
@@ -35,7 +38,11 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
     if problems.is_empty() && senders.iter().all(|(name, _)| !has_sent(shared, name)) {
         problems.push("No webhook has arrived from Alertmanager yet.".into());
     }
-    if problems.is_empty() && !senders.iter().any(|(name, _)| is_heard(shared, &report, name)) {
+    if problems.is_empty()
+        && !senders
+            .iter()
+            .any(|(name, _)| is_heard(shared, &report, name))
+    {
         problems.push(format!(
             "No Watchdog alert has arrived since the router started {} ago, so it cannot tell whether alerts would.",
             ago(Duration::from_secs(report.running_seconds))
@@ -44,19 +51,26 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
     problems
 }
 
-/// Whether a sender that is not silent is known to work: it has just sent something, or its silence would be noticed.
+/// Whether a sender that is not silent is known to work: it has just sent something, or its silence
+/// would be noticed.
 fn is_heard(shared: &Shared, report: &Report, name: &str) -> bool {
     report.sender(name).is_some_and(|sender| {
-        let is_watched =
-            sender.watchdog_age_seconds.is_some() || shared.engine().policy().silent_after.contains_key(name);
-        sender.webhook_age_seconds.is_some_and(|age| is_watched || age < FRESH_SECONDS)
+        let is_watched = sender.watchdog_age_seconds.is_some()
+            || shared.engine().policy().silent_after.contains_key(name);
+        sender
+            .webhook_age_seconds
+            .is_some_and(|age| is_watched || age < FRESH_SECONDS)
     })
 }
 
 /// Whether a sender has ever sent a webhook. The engine also lists one that is only expected.
 fn has_sent(shared: &Shared, name: &str) -> bool {
     let engine = shared.engine();
-    !engine.receivers(name).is_empty() || !engine.policy().expected_senders().any(|expected| expected == name)
+    !engine.receivers(name).is_empty()
+        || !engine
+            .policy()
+            .expected_senders()
+            .any(|expected| expected == name)
 }
 
 /// Each sender, with the class and the words for its last webhook.
@@ -74,8 +88,11 @@ pub(super) fn states(shared: &Shared) -> BTreeMap<String, (&'static str, String)
         states.insert(name, state);
     }
     for (name, refused) in shown(&report) {
-        let words =
-            format!("refused {} ago, {} in a row", ago(Duration::from_secs(refused.age_seconds)), refused.count);
+        let words = format!(
+            "refused {} ago, {} in a row",
+            ago(Duration::from_secs(refused.age_seconds)),
+            refused.count
+        );
         states.insert(name.to_owned(), ("bad", words));
     }
     states

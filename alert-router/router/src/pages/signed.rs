@@ -1,6 +1,7 @@
 //! Signed links. Only the router can make them, and they expire.
 //!
-//! Opening one changes nothing, because chat programs request links to show a preview. Only the button on its page does.
+//! Opening one changes nothing, because chat programs request links to show a preview. Only the
+//! button on its page does.
 
 use std::path::Path;
 
@@ -24,7 +25,8 @@ const KEY_BYTES: usize = 32;
 pub struct Key(hmac::Key);
 
 impl Key {
-    /// The key in the state folder. The first start makes it, and one that was not written completely is replaced.
+    /// The key in the state folder. The first start makes it, and one that was not written
+    /// completely is replaced.
     ///
     /// # Errors
     /// It cannot be written.
@@ -34,16 +36,21 @@ impl Key {
             return Ok(key);
         }
         let mut bytes = [0; KEY_BYTES];
-        SystemRandom::new().fill(&mut bytes).ok().context("no random numbers for the key of links")?;
-        whole_file::replace(&path, bytes, Access::Private).with_context(|| format!("write {}", path.display()))?;
+        SystemRandom::new()
+            .fill(&mut bytes)
+            .ok()
+            .context("no random numbers for the key of links")?;
+        whole_file::replace(&path, bytes, Access::Private)
+            .with_context(|| format!("write {}", path.display()))?;
         Ok(Key(hmac::Key::new(HMAC_SHA256, &bytes)))
     }
 
     /// The key in the state folder, if there is one that this process may read.
     #[must_use]
     pub fn read(state_dir: &Path) -> Option<Key> {
-        let bytes =
-            bounded::read(&state_dir.join(KEY_FILE), KEY_BYTES).ok().filter(|bytes| bytes.len() == KEY_BYTES)?;
+        let bytes = bounded::read(&state_dir.join(KEY_FILE), KEY_BYTES)
+            .ok()
+            .filter(|bytes| bytes.len() == KEY_BYTES)?;
         Some(Key(hmac::Key::new(HMAC_SHA256, &bytes)))
     }
 
@@ -51,10 +58,15 @@ impl Key {
     #[must_use]
     pub fn sign(&self, path: &str) -> String {
         let signature = hmac::sign(&self.0, path.as_bytes());
-        signature.as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+        signature
+            .as_ref()
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect()
     }
 
-    /// The parts of `/PART/…/SECONDS/SIGNATURE` before `SECONDS`, the end of its validity; `None` if the link is not valid.
+    /// The parts of `/PART/…/SECONDS/SIGNATURE` before `SECONDS`, the end of its validity; `None`
+    /// if the link is not valid.
     #[must_use]
     pub fn parts<'a>(&self, path: &'a str, now: Timestamp) -> Option<Vec<&'a str>> {
         let (signed, signature) = path.strip_prefix('/')?.rsplit_once('/')?;
@@ -67,10 +79,11 @@ impl Key {
 /// A page with a form, which the other pages may not have.
 #[must_use]
 pub fn answer(status: u16, title: &str, here: &str, refresh: Option<&str>, body: &str) -> Answer {
-    const POLICY: &str =
-        "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-    Answer::html(status, frame(title, here, refresh, body))
-        .with(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY))
+    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    Answer::html(status, frame(title, here, refresh, body)).with(
+        header::CONTENT_SECURITY_POLICY,
+        HeaderValue::from_static(POLICY),
+    )
 }
 
 #[cfg(test)]
@@ -80,10 +93,20 @@ mod tests {
     #[test]
     fn a_link_is_valid_until_it_expires_and_after_a_restart() {
         let folder = tempfile::tempdir().unwrap();
-        let link = format!("/ack/1/100/{}", Key::open(folder.path()).unwrap().sign("ack/1/100"));
+        let link = format!(
+            "/ack/1/100/{}",
+            Key::open(folder.path()).unwrap().sign("ack/1/100")
+        );
         let key = Key::open(folder.path()).unwrap();
         let parts = |link: &str, now| key.parts(link, Timestamp::from_secs(now)).is_some();
-        assert_eq!(key.parts(&link, Timestamp::from_secs(99)), Some(vec!["ack", "1"]));
-        assert!(!parts(&link, 100) && !parts(&link.replace("/1/", "/2/"), 99) && !parts("/ack/1/100/", 99));
+        assert_eq!(
+            key.parts(&link, Timestamp::from_secs(99)),
+            Some(vec!["ack", "1"])
+        );
+        assert!(
+            !parts(&link, 100)
+                && !parts(&link.replace("/1/", "/2/"), 99)
+                && !parts("/ack/1/100/", 99)
+        );
     }
 }

@@ -10,25 +10,41 @@ use crate::api::alertmanager::Alertmanagers;
 /// The most silences that one button makes.
 const MAX_SILENCES: usize = 100;
 
-/// Makes one silence for each alert, in place of our earlier ones. The labels that they share would also match alerts that nobody has seen.
+/// Makes one silence for each alert, in place of our earlier ones. The labels that they share would
+/// also match alerts that nobody has seen.
 pub(crate) async fn make(
     alertmanagers: Option<&Alertmanagers>,
     mut alerts: Vec<Labels>,
     until: Timestamp,
 ) -> Result<()> {
-    let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
+    let alertmanagers =
+        alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
     let (alertmanagers, known) = alertmanagers.answering().await?;
-    let mut known: BTreeSet<Identity> = known.alerts().map(|alert| Identity::of(&alert.labels)).collect();
-    // While its exporter moves, an alert is pending, and Alertmanager does not have it. The operator's Prometheus labels its alerts.
-    let of_operator = alerts.iter().filter(|labels| labels.get("prometheus").is_some_and(|name| name.contains('/')));
-    known.extend(of_operator.filter_map(|labels| Some(Identity::of(labels)).filter(|own| own.labels != *labels)));
+    let mut known: BTreeSet<Identity> = known
+        .alerts()
+        .map(|alert| Identity::of(&alert.labels))
+        .collect();
+    // While its exporter moves, an alert is pending, and Alertmanager does not have it. The
+    // operator's Prometheus labels its alerts.
+    let of_operator = alerts.iter().filter(|labels| {
+        labels
+            .get("prometheus")
+            .is_some_and(|name| name.contains('/'))
+    });
+    known.extend(
+        of_operator
+            .filter_map(|labels| Some(Identity::of(labels)).filter(|own| own.labels != *labels)),
+    );
     alerts.retain(|labels| known.remove(&Identity::of(labels)));
     let count = alerts.len();
     ensure!(
         count > 0,
         "Alertmanager does not have this alert. If Grafana or another program sent it, silence it there"
     );
-    ensure!(count <= MAX_SILENCES, "These are {count} alerts. Make one silence for them in Alertmanager");
+    ensure!(
+        count <= MAX_SILENCES,
+        "These are {count} alerts. Make one silence for them in Alertmanager"
+    );
     let earlier = alertmanagers.own_silences(&alerts).await?;
     for (done, labels) in alerts.iter().enumerate() {
         let id = alertmanagers
@@ -38,14 +54,18 @@ pub(crate) async fn make(
         tracing::info!(id, "silenced in Alertmanager");
     }
     for id in earlier.keys() {
-        alertmanagers.expire(id).await.context("The new silence is made, but an earlier one still holds")?;
+        alertmanagers
+            .expire(id)
+            .await
+            .context("The new silence is made, but an earlier one still holds")?;
     }
     Ok(())
 }
 
 /// Ends our silences of these alerts.
 pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
-    let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
+    let alertmanagers =
+        alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
     let (alertmanagers, _) = alertmanagers.answering().await?;
     for id in alertmanagers.own_silences(alerts).await?.keys() {
         alertmanagers.expire(id).await?;
@@ -54,9 +74,14 @@ pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]
     // If one of them does not answer, the next comparison finds such a silence.
     let known = alertmanagers.ask().await.unwrap_or_default();
     let alerts: BTreeSet<Identity> = alerts.iter().map(Identity::of).collect();
-    let mut own = known.alerts().filter(|alert| alerts.contains(&Identity::of(&alert.labels)));
+    let mut own = known
+        .alerts()
+        .filter(|alert| alerts.contains(&Identity::of(&alert.labels)));
     ensure!(
-        !own.any(|alert| matches!(alert.suppression(&known.silences), Some(Suppression::Silenced(_)))),
+        !own.any(|alert| matches!(
+            alert.suppression(&known.silences),
+            Some(Suppression::Silenced(_))
+        )),
         "A silence that somebody made in Alertmanager still holds. It may be about other alerts too, so end it there"
     );
     Ok(())

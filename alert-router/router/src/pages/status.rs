@@ -41,17 +41,41 @@ pub fn page(shared: &Shared, _head: &Head) -> String {
         (_, []) if troubles.iter().all(Problem::is_unknown) => "unknown",
         _ => "bad",
     };
-    let maintenance = shared.engine().maintenance(now).map(|(host, until)| (host.to_owned(), until)).collect();
+    let maintenance = shared
+        .engine()
+        .maintenance(now)
+        .map(|(host, until)| (host.to_owned(), until))
+        .collect();
     let warnings = shared.site().warnings.clone();
     let (targets, senders, journal) = (shared.targets(), senders::states(shared), shared.journal());
-    let page = Page { title: &title, class, problems, troubles, maintenance, warnings, targets, senders, journal, now };
+    let page = Page {
+        title: &title,
+        class,
+        problems,
+        troubles,
+        maintenance,
+        warnings,
+        targets,
+        senders,
+        journal,
+        now,
+    };
     frame(&title, "/", AGAIN, &page.to_string())
 }
 
 /// The title. That the router works does not mean that the cluster does.
 fn title(troubles: &[Problem], problems: usize) -> String {
-    let unknown = troubles.iter().filter(|trouble| trouble.is_unknown()).count();
-    let things = |count: usize| if count == 1 { "One thing is".to_owned() } else { format!("{count} things are") };
+    let unknown = troubles
+        .iter()
+        .filter(|trouble| trouble.is_unknown())
+        .count();
+    let things = |count: usize| {
+        if count == 1 {
+            "One thing is".to_owned()
+        } else {
+            format!("{count} things are")
+        }
+    };
     match (troubles.len() - unknown, unknown) {
         (0, 0) if problems == 0 => "Nothing is wrong, and messages get through".into(),
         (0, 0) => "Alerts may be missing".into(),
@@ -65,10 +89,15 @@ fn title(troubles: &[Problem], problems: usize) -> String {
 pub(super) fn problems(shared: &Shared) -> Vec<String> {
     let mut problems = Vec::new();
     if let Some(reason) = shared.journal().failing {
-        problems.push(format!("Alerts are delivered from memory, because the journal cannot be written: {reason}."));
+        problems.push(format!(
+            "Alerts are delivered from memory, because the journal cannot be written: {reason}."
+        ));
     }
     for (name, status) in shared.targets() {
-        let reason = status.reason.clone().unwrap_or_else(|| "no reason is known".into());
+        let reason = status
+            .reason
+            .clone()
+            .unwrap_or_else(|| "no reason is known".into());
         if status.stopped {
             problems.push(format!("Target {name} was stopped: {reason}."));
         } else if status.consecutive_failures > 0 {

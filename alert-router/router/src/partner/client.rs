@@ -28,18 +28,33 @@ pub struct PartnerClient {
 }
 
 impl PartnerClient {
-    /// Unless `partner` has credentials of its own, those of this router's webhooks are sent. A witness needs none.
+    /// Unless `partner` has credentials of its own, those of this router's webhooks are sent. A
+    /// witness needs none.
     ///
     /// # Errors
     /// The URL or the certificate is invalid.
-    pub fn new(partner: &Partner, config: &Config, credentials: &Credentials) -> Result<PartnerClient> {
+    pub fn new(
+        partner: &Partner,
+        config: &Config,
+        credentials: &Credentials,
+    ) -> Result<PartnerClient> {
         let (mut access, role) = (partner.access.clone(), partner.policy().role);
-        if access.bearer_token_file.is_none() && access.basic_auth.is_none() && role != PartnerRole::Witness {
+        if access.bearer_token_file.is_none()
+            && access.basic_auth.is_none()
+            && role != PartnerRole::Witness
+        {
             access.bearer_token_file = config.endpoint.bearer_token_files.first().cloned();
             access.basic_auth.clone_from(&config.endpoint.basic_auth);
         }
-        let limits = Settings { deadline: DEADLINE, body_limit: LIMIT_BYTES, ..Settings::default() };
-        Ok(PartnerClient { api: Api::new(&partner.url, &access, credentials, limits).context("partner")?, role })
+        let limits = Settings {
+            deadline: DEADLINE,
+            body_limit: LIMIT_BYTES,
+            ..Settings::default()
+        };
+        Ok(PartnerClient {
+            api: Api::new(&partner.url, &access, credentials, limits).context("partner")?,
+            role,
+        })
     }
 
     /// Its report, without the groups if `known` is still its version. A witness gets none.
@@ -47,13 +62,24 @@ impl PartnerClient {
     /// # Errors
     /// It does not answer, or not as the partner of this router.
     pub async fn ask(&self, known: &str) -> Result<Option<Body>> {
-        let Some(wanted) = self.role.counterpart() else { return self.page("/-/healthy").await.map(|_| None) };
+        let Some(wanted) = self.role.counterpart() else {
+            return self.page("/-/healthy").await.map(|_| None);
+        };
         let body: Body = self.get(&format!("{PATH}?known={known}")).await?;
-        let is_version = |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+        let is_version = |text: &str| {
+            text.bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+        };
         match body.report.role {
-            _ if body.version.len() > MAX_VERSION || !is_version(&body.version) => bail!("its answer cannot be read"),
+            _ if body.version.len() > MAX_VERSION || !is_version(&body.version) => {
+                bail!("its answer cannot be read")
+            }
             Some(role) if role == wanted => Ok(Some(body)),
-            Some(role) => bail!("its `partner.role` is {}, and must be {}", role.as_str(), wanted.as_str()),
+            Some(role) => bail!(
+                "its `partner.role` is {}, and must be {}",
+                role.as_str(),
+                wanted.as_str()
+            ),
             None => bail!("its configuration has no `partner`"),
         }
     }
@@ -63,14 +89,18 @@ impl PartnerClient {
     /// # Errors
     /// It does not answer, or not as a router.
     pub async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
-        serde_json::from_slice(&self.page(path).await?.body).ok().context("its answer is not that of a router")
+        serde_json::from_slice(&self.page(path).await?.body)
+            .ok()
+            .context("its answer is not that of a router")
     }
 
     async fn page(&self, path: &str) -> Result<Response> {
         let response = self.api.get(path).await?;
         match response.status {
             200 => Ok(response),
-            401 | 403 => bail!("it refuses the token. Give both routers the same token, or set `partner.access`"),
+            401 | 403 => bail!(
+                "it refuses the token. Give both routers the same token, or set `partner.access`"
+            ),
             404 => bail!("it is not a router, or its release does not support a partner"),
             status => bail!("it answers with status {status}"),
         }

@@ -15,7 +15,8 @@ pub const PATH: &str = "/v1/partner";
 /// The body of the response.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Body {
-    /// Changes with every event and every start. With the `known` version, the report is without the groups.
+    /// Changes with every event and every start. With the `known` version, the report is without
+    /// the groups.
     pub version: String,
     /// Whether this router sees its own partner; `None` before it has asked.
     pub sees_partner: Option<bool>,
@@ -26,7 +27,8 @@ pub struct Body {
 /// The HTTP route. The credentials are those of webhooks.
 #[must_use]
 pub fn route(shared: &Arc<Shared>, authentication: &Authentication) -> Route {
-    let (shared, authentication, started) = (shared.clone(), authentication.clone(), shared.clock.now().0);
+    let (shared, authentication, started) =
+        (shared.clone(), authentication.clone(), shared.clock.now().0);
     let guard = move |head: &Head| match authentication.allows(head.header("authorization")) {
         true => Ok(()),
         false => Err(unauthorized(authentication.wants_basic())),
@@ -34,9 +36,16 @@ pub fn route(shared: &Arc<Shared>, authentication: &Authentication) -> Route {
     Route::get(PATH, move |request| {
         let version = format!("{started}-{}", shared.changes());
         let is_new = request.head.query("known") != Some(&version);
-        let sees_partner = Some(shared.partner()).filter(|sight| sight.asked_at.is_some()).map(|sight| sight.answers);
+        let sees_partner = Some(shared.partner())
+            .filter(|sight| sight.asked_at.is_some())
+            .map(|sight| sight.answers);
         let report = shared.engine().report(shared.clock.now(), is_new);
-        let body = serde_json::to_vec(&Body { version, sees_partner, report }).unwrap_or_default();
+        let body = serde_json::to_vec(&Body {
+            version,
+            sees_partner,
+            report,
+        })
+        .unwrap_or_default();
         std::future::ready(Answer::json(200, body))
     })
     .guard(guard)

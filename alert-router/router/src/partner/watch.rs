@@ -17,12 +17,14 @@ use crate::shared::Shared;
 
 /// Between two questions.
 const PAUSE: Duration = Duration::from_secs(2);
-/// So many questions in a row must have the same outcome, because this router itself may have been frozen.
+/// So many questions in a row must have the same outcome, because this router itself may have been
+/// frozen.
 const QUESTIONS: u32 = 3;
 /// How long a partner may be missing that has never answered. Its machine may not be set up yet.
 const FIRST_ANSWER: Duration = Duration::from_secs(30 * 60);
 
-/// How long a reboot may take. The alert RouterDown follows after five minutes, and should find its cause.
+/// How long a reboot may take. The alert RouterDown follows after five minutes, and should find its
+/// cause.
 const REBOOT: Duration = Duration::from_secs(4 * 60);
 /// The default of `down_after`. Whoever sets a shorter time wants to hear of every outage.
 const USUAL_DOWN_AFTER: Duration = Duration::from_secs(30);
@@ -38,7 +40,9 @@ pub fn start(
     events: &EventSender,
     tasks: &mut JoinSet<()>,
 ) -> Result<()> {
-    let Some(partner) = &config.partner else { return Ok(()) };
+    let Some(partner) = &config.partner else {
+        return Ok(());
+    };
     let mut watch = Watch {
         client: PartnerClient::new(partner, config, credentials)?,
         name: partner.policy().name,
@@ -83,7 +87,10 @@ impl Watch {
         let failure = match self.client.ask(&self.known).await {
             Ok(Some(body)) => {
                 self.known = body.version;
-                self.shared.partner().view.answered(body.report, self.shared.clock.now());
+                self.shared
+                    .partner()
+                    .view
+                    .answered(body.report, self.shared.clock.now());
                 None
             }
             Ok(None) => None,
@@ -97,10 +104,12 @@ impl Watch {
         for event in learned.into_iter().chain(self.verdict(streak, failure)) {
             let _ = self.events.submit(event, Vec::new()).await;
         }
-        // Only now, so that nothing is sent about a host of whose maintenance this router has just learned.
+        // Only now, so that nothing is sent about a host of whose maintenance this router has just
+        // learned.
         let mut sight = self.shared.partner();
         (sight.asked_at, sight.answers) = (Some(asked_at), streak.answers);
-        if !streak.answers && streak.count >= QUESTIONS && streak.since.elapsed() >= self.down_after {
+        if !streak.answers && streak.count >= QUESTIONS && streak.since.elapsed() >= self.down_after
+        {
             sight.view.take_over();
         }
         self.shared.wake_workers();
@@ -113,21 +122,34 @@ impl Watch {
 
     fn count(&mut self, failure: Option<&str>) -> Streak {
         let answers = failure.is_none();
-        let streak = self.streak.filter(|streak| streak.answers == answers).unwrap_or_else(|| {
-            match failure {
-                None => info!(name = self.name, "the partner answers"),
-                Some(reason) => warn!(name = self.name, reason, "the partner does not answer"),
-            }
-            Streak { answers, since: Instant::now(), count: 0 }
-        });
-        *self.streak.insert(Streak { count: streak.count.saturating_add(1), ..streak })
+        let streak = self
+            .streak
+            .filter(|streak| streak.answers == answers)
+            .unwrap_or_else(|| {
+                match failure {
+                    None => info!(name = self.name, "the partner answers"),
+                    Some(reason) => warn!(name = self.name, reason, "the partner does not answer"),
+                }
+                Streak {
+                    answers,
+                    since: Instant::now(),
+                    count: 0,
+                }
+            });
+        *self.streak.insert(Streak {
+            count: streak.count.saturating_add(1),
+            ..streak
+        })
     }
 
     /// The event that begins or ends the alert about the partner.
     fn verdict(&self, streak: Streak, failure: Option<String>) -> Option<Event> {
         let (engine, name) = (self.shared.engine(), self.name.clone());
-        let (is_down, was_seen, is_sure) =
-            (engine.is_partner_down(), engine.has_seen_partner(), streak.count >= QUESTIONS);
+        let (is_down, was_seen, is_sure) = (
+            engine.is_partner_down(),
+            engine.has_seen_partner(),
+            streak.count >= QUESTIONS,
+        );
         let limit = if !was_seen {
             self.down_after.max(FIRST_ANSWER)
         } else if self.down_after < USUAL_DOWN_AFTER {
@@ -138,9 +160,8 @@ impl Watch {
         match failure {
             None if is_down => is_sure.then_some(Event::PartnerSeen { name }),
             None => (!was_seen).then_some(Event::PartnerSeen { name }),
-            Some(reason) => {
-                (!is_down && is_sure && streak.since.elapsed() >= limit).then_some(Event::PartnerDown { name, reason })
-            }
+            Some(reason) => (!is_down && is_sure && streak.since.elapsed() >= limit)
+                .then_some(Event::PartnerDown { name, reason }),
         }
     }
 }

@@ -33,7 +33,8 @@ pub struct Booted {
     pub seq: u64,
     /// Ledger rows of the replay; they may be on the disk already.
     pub rows: Vec<Entry>,
-    /// Events to process first: about interrupted attempts, and about the targets of the configuration.
+    /// Events to process first: about interrupted attempts, and about the targets of the
+    /// configuration.
     pub first: Vec<Event>,
     /// Rate limits that were announced to an earlier process.
     pub rate_limits: Vec<StoredRateLimit>,
@@ -56,14 +57,34 @@ pub async fn boot(writer: &mut Writer, policy: Policy, config: &Config) -> Resul
     let replay = Replay::of(policy, &stored);
     let opened = opened.map(|note| replay.noted(note));
     let Replay { engine, rows, .. } = replay;
-    let mut first: Vec<_> = engine.in_flight().into_iter().map(|attempt| Event::Interrupted { attempt }).collect();
-    info!(events = stored.events.len(), interrupted = first.len(), "journal replayed");
+    let mut first: Vec<_> = engine
+        .in_flight()
+        .into_iter()
+        .map(|attempt| Event::Interrupted { attempt })
+        .collect();
+    info!(
+        events = stored.events.len(),
+        interrupted = first.len(),
+        "journal replayed"
+    );
     log_time_zone();
     first.push(engine.configured());
-    let metrics = Metrics::new().context("make the metrics")?.with_old_labels(config.old_metric_labels);
-    config.senders.keys().for_each(|source| metrics.expect_sender(source));
+    let metrics = Metrics::new()
+        .context("make the metrics")?
+        .with_old_labels(config.old_metric_labels);
+    config
+        .senders
+        .keys()
+        .for_each(|source| metrics.expect_sender(source));
     let shared = Shared::new(engine, clock, metrics);
-    Ok(Booted { shared, seq, rows, first, rate_limits: stored.rate_limits, opened })
+    Ok(Booted {
+        shared,
+        seq,
+        rows,
+        first,
+        rate_limits: stored.rate_limits,
+        opened,
+    })
 }
 
 /// Quiet hours are local times, and a container often has no time zone, or a misspelt one.
@@ -71,7 +92,9 @@ fn log_time_zone() {
     match jiff::tz::TimeZone::try_system() {
         Ok(zone) => info!(name = zone.iana_name(), "time zone found"),
         Err(_) => {
-            warn!("unknown time zone, quiet hours are in UTC. Set the variable TZ to a name such as Europe/Berlin")
+            warn!(
+                "unknown time zone, quiet hours are in UTC. Set the variable TZ to a name such as Europe/Berlin"
+            )
         }
     }
 }
@@ -82,16 +105,23 @@ fn log_time_zone() {
 /// A condition that cannot be read; [`config::check`] has found it before.
 pub fn policy(config: &Config) -> Result<Policy> {
     let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
-    Ok(Policy { action_links: action_links(config), ..config::policy(config, time::zone(now))? })
+    Ok(Policy {
+        action_links: action_links(config),
+        ..config::policy(config, time::zone(now))?
+    })
 }
 
-/// How messages get links to act on an alert, if phones can reach the router. Without a key there are none.
+/// How messages get links to act on an alert, if phones can reach the router. Without a key there
+/// are none.
 fn action_links(config: &Config) -> Option<ActionLinks> {
     let url = config.external_url.as_deref()?;
     match Key::open(&config.state_dir) {
         Ok(key) => Some(actions::links(key, url, !config.alertmanagers.is_empty())),
         Err(error) => {
-            warn!(error = format!("{error:#}"), "messages have no links to acknowledge and silence alerts");
+            warn!(
+                error = format!("{error:#}"),
+                "messages have no links to acknowledge and silence alerts"
+            );
             None
         }
     }

@@ -1,6 +1,7 @@
 //! Asks Alertmanager whether it has our Watchdog alert, and Prometheus why not.
 //!
-//! Webhooks that stay away do not say what is dead, and may be hours apart. The engine decides when a finding has lasted long enough.
+//! Webhooks that stay away do not say what is dead, and may be hours apart. The engine decides when
+//! a finding has lasted long enough.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,13 +20,15 @@ use crate::shared::Shared;
 
 /// Between two questions, and before the first.
 const INTERVAL: Duration = Duration::from_secs(30);
-/// The query for our Watchdog alert within 150 seconds. A Prometheus that was restarted without the rules shows it for five minutes.
-const FIRING: &str =
-    "/api/v1/query?query=last_over_time(ALERTS%7Balertname%3D%22Watchdog%22%2Cseverity%3D%22info%22%7D%5B150s%5D)";
-/// For so many questions after another break, the Watchdog alert may still be on its way. Prometheus repeats it about every 75 seconds.
+/// The query for our Watchdog alert within 150 seconds. A Prometheus that was restarted without the
+/// rules shows it for five minutes.
+const FIRING: &str = "/api/v1/query?query=last_over_time(ALERTS%7Balertname%3D%22Watchdog%22%2Cseverity%3D%22info%22%7D%5B150s%5D)";
+/// For so many questions after another break, the Watchdog alert may still be on its way.
+/// Prometheus repeats it about every 75 seconds.
 const ON_ITS_WAY: u8 = 3;
 
-/// Starts the questions. Without Alertmanagers it only ends what an earlier configuration has found.
+/// Starts the questions. Without Alertmanagers it only ends what an earlier configuration has
+/// found.
 pub(super) fn start(
     alertmanagers: Option<Alertmanagers>,
     prometheus: Arc<Option<Prometheus>>,
@@ -44,7 +47,9 @@ pub(super) fn start(
                 None => Some((None, false)),
             };
             let finding = finding.filter(|(found, _)| !recovery.explains(*found));
-            let event = finding.and_then(|(found, has_other)| shared.engine().probed(DEFAULT_SENDER, found, has_other));
+            let event = finding.and_then(|(found, has_other)| {
+                shared.engine().probed(DEFAULT_SENDER, found, has_other)
+            });
             if let Some(event) = event {
                 let _ = events.submit(event, Vec::new()).await;
             }
@@ -55,7 +60,8 @@ pub(super) fn start(
     });
 }
 
-/// Tells a new break from the return of the servers, during which a finding would advise to change a configuration that is right.
+/// Tells a new break from the return of the servers, during which a finding would advise to change
+/// a configuration that is right.
 #[derive(Default)]
 struct Recovery {
     /// The last finding that counted, or the restart that followed it.
@@ -69,22 +75,34 @@ impl Recovery {
     fn explains(&mut self, found: Option<ChainBreak>) -> bool {
         let is_expected = match (self.cause, found) {
             (Some(cause), Some(ChainBreak::NotForwarded)) => cause != ChainBreak::NotForwarded,
-            // Prometheus answers before it has evaluated its rules. It may have been down together with Alertmanager.
-            (Some(ChainBreak::PrometheusDown | ChainBreak::AlertmanagerDown), Some(ChainBreak::NoRules)) => true,
+            // Prometheus answers before it has evaluated its rules. It may have been down together
+            // with Alertmanager.
+            (
+                Some(ChainBreak::PrometheusDown | ChainBreak::AlertmanagerDown),
+                Some(ChainBreak::NoRules),
+            ) => true,
             _ => false,
         };
         if is_expected && self.left_out < ON_ITS_WAY {
             self.left_out += 1;
             return true;
         }
-        // A person who repairs a break restarts a server. Only a second question without an answer shows that it is down.
-        let may_be_restart = self.cause.zip(found).is_some_and(|(cause, found)| hides(found, cause));
-        *self = Self { cause: found, left_out: 0 };
+        // A person who repairs a break restarts a server. Only a second question without an answer
+        // shows that it is down.
+        let may_be_restart = self
+            .cause
+            .zip(found)
+            .is_some_and(|(cause, found)| hides(found, cause));
+        *self = Self {
+            cause: found,
+            left_out: 0,
+        };
         may_be_restart
     }
 }
 
-/// Whether a finding is a server that does not answer, and without which an earlier cause cannot be found.
+/// Whether a finding is a server that does not answer, and without which an earlier cause cannot be
+/// found.
 fn hides(found: ChainBreak, cause: ChainBreak) -> bool {
     match found {
         ChainBreak::AlertmanagerDown => cause != found,
@@ -93,8 +111,12 @@ fn hides(found: ChainBreak, cause: ChainBreak) -> bool {
     }
 }
 
-/// What is broken, and whether Alertmanager has the Watchdog alert of another project; `None` if it does not say.
-async fn find(alertmanagers: &Alertmanagers, prometheus: Option<&Prometheus>) -> Option<(Option<ChainBreak>, bool)> {
+/// What is broken, and whether Alertmanager has the Watchdog alert of another project; `None` if it
+/// does not say.
+async fn find(
+    alertmanagers: &Alertmanagers,
+    prometheus: Option<&Prometheus>,
+) -> Option<(Option<ChainBreak>, bool)> {
     Some(match alertmanagers.watchdogs().await {
         Asked::Dead => (Some(ChainBreak::AlertmanagerDown), false),
         Asked::Refused => return None,
@@ -104,7 +126,9 @@ async fn find(alertmanagers: &Alertmanagers, prometheus: Option<&Prometheus>) ->
 }
 
 async fn why_missing(prometheus: Option<&Prometheus>) -> ChainBreak {
-    let Some(prometheus) = prometheus else { return ChainBreak::NoWatchdog };
+    let Some(prometheus) = prometheus else {
+        return ChainBreak::NoWatchdog;
+    };
     match Asked::<Value>::of(prometheus.api().get(FIRING).await) {
         Asked::Dead => ChainBreak::PrometheusDown,
         Asked::Refused => ChainBreak::NoWatchdog,
@@ -120,8 +144,7 @@ mod tests {
 
     use super::*;
 
-    const OURS: &str =
-        r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {"runbook_url": "/runbooks/Watchdog"}}]"#;
+    const OURS: &str = r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {"runbook_url": "/runbooks/Watchdog"}}]"#;
     const OTHER: &str = r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {}}]"#;
     /// The status of a server that closes the connection.
     const DEAD: u16 = 0;
@@ -133,7 +156,10 @@ mod tests {
         tokio::spawn(async move {
             let (mut stream, _) = listener.accept().await.unwrap();
             if stream.read(&mut [0; 4096]).await.unwrap() > 0 && status != DEAD {
-                let answer = format!("HTTP/1.1 {status} X\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+                let answer = format!(
+                    "HTTP/1.1 {status} X\r\ncontent-length: {}\r\n\r\n{body}",
+                    body.len()
+                );
                 stream.write_all(answer.as_bytes()).await.unwrap();
             }
         });
@@ -147,17 +173,31 @@ mod tests {
 
     #[test]
     fn a_watchdog_on_its_way_is_no_finding_but_one_that_stays_away_is() {
-        let (dead, missing) = (Some(ChainBreak::AlertmanagerDown), Some(ChainBreak::NotForwarded));
-        let findings = [dead, missing, missing, missing, missing, missing, None, missing];
-        assert_eq!(left_out(findings), [false, true, true, true, false, false, false, false]);
+        let (dead, missing) = (
+            Some(ChainBreak::AlertmanagerDown),
+            Some(ChainBreak::NotForwarded),
+        );
+        let findings = [
+            dead, missing, missing, missing, missing, missing, None, missing,
+        ];
+        assert_eq!(
+            left_out(findings),
+            [false, true, true, true, false, false, false, false]
+        );
     }
 
     #[test]
     fn a_prometheus_that_has_just_started_does_not_lack_its_rules() {
         let idle = Some(ChainBreak::NoRules);
-        for dead in [Some(ChainBreak::PrometheusDown), Some(ChainBreak::AlertmanagerDown)] {
+        for dead in [
+            Some(ChainBreak::PrometheusDown),
+            Some(ChainBreak::AlertmanagerDown),
+        ] {
             let findings = [idle, None, dead, idle, idle, idle, idle, idle];
-            assert_eq!(left_out(findings), [false, false, false, true, true, true, false, false]);
+            assert_eq!(
+                left_out(findings),
+                [false, false, false, true, true, true, false, false]
+            );
         }
     }
 
@@ -180,29 +220,59 @@ mod tests {
             );
         }
         // Alertmanager answers again, so the earlier cause is disproved.
-        assert_eq!(left_out([AlertmanagerDown, PrometheusDown].map(Some)), [false, false]);
+        assert_eq!(
+            left_out([AlertmanagerDown, PrometheusDown].map(Some)),
+            [false, false]
+        );
 
-        let repair = [NoRules, NotForwarded, PrometheusDown, NotForwarded, NotForwarded, NotForwarded, NotForwarded];
-        assert_eq!(left_out(repair.map(Some)), [false, true, true, true, true, true, false]);
+        let repair = [
+            NoRules,
+            NotForwarded,
+            PrometheusDown,
+            NotForwarded,
+            NotForwarded,
+            NotForwarded,
+            NotForwarded,
+        ];
+        assert_eq!(
+            left_out(repair.map(Some)),
+            [false, true, true, true, true, true, false]
+        );
     }
 
     #[tokio::test]
     async fn the_answers_name_what_is_broken() {
         let (dead, empty) = ((DEAD, ""), (200, "[]"));
-        let (idle, firing) = ((200, r#"{"data": {"result": []}}"#), (200, r#"{"data": {"result": [{}]}}"#));
+        let (idle, firing) = (
+            (200, r#"{"data": {"result": []}}"#),
+            (200, r#"{"data": {"result": [{}]}}"#),
+        );
         let broken = |cause| Some((Some(cause), false));
         for (answers, of_prometheus, wanted) in [
             ([dead, (200, OURS)], dead, Some((None, false))),
-            ([dead, (503, "")], firing, broken(ChainBreak::AlertmanagerDown)),
+            (
+                [dead, (503, "")],
+                firing,
+                broken(ChainBreak::AlertmanagerDown),
+            ),
             ([dead, (401, "")], firing, None),
             ([empty, dead], dead, broken(ChainBreak::PrometheusDown)),
             ([empty, empty], firing, broken(ChainBreak::NotForwarded)),
             ([empty, empty], (401, ""), broken(ChainBreak::NoWatchdog)),
-            ([empty, (200, OTHER)], idle, Some((Some(ChainBreak::NoRules), true))),
+            (
+                [empty, (200, OTHER)],
+                idle,
+                Some((Some(ChainBreak::NoRules), true)),
+            ),
         ] {
-            let alertmanagers = Alertmanagers::new(&[server(answers[0]).await, server(answers[1]).await]).unwrap();
+            let alertmanagers =
+                Alertmanagers::new(&[server(answers[0]).await, server(answers[1]).await]).unwrap();
             let prometheus = Prometheus::new(&server(of_prometheus).await).unwrap();
-            assert_eq!(find(&alertmanagers.unwrap(), Some(&prometheus)).await, wanted, "{answers:?}");
+            assert_eq!(
+                find(&alertmanagers.unwrap(), Some(&prometheus)).await,
+                wanted,
+                "{answers:?}"
+            );
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Compares what the router knows with what Alertmanager has.
 //!
-//! Alertmanager forgets some ends: those of alerts that end while it is restarted, for example. And it does not send a webhook again if it
-//! believes that the router has it, although the router's journal is gone. So its API is asked every minute, and [`Comparison`] finds
-//! the differences.
+//! Alertmanager forgets some ends: those of alerts that end while it is restarted, for example. And
+//! it does not send a webhook again if it believes that the router has it, although the router's
+//! journal is gone. So its API is asked every minute, and [`Comparison`] finds the differences.
 
 mod comparison;
 
@@ -27,7 +27,11 @@ const INTERVAL: Duration = Duration::from_secs(60);
 const WATCHDOG_LATE: Duration = Duration::from_secs(3 * 60);
 
 /// Starts the comparisons.
-pub fn start(alertmanagers: Alertmanagers, endpoint: Arc<WebhookEndpoint>, tasks: &mut JoinSet<()>) {
+pub fn start(
+    alertmanagers: Alertmanagers,
+    endpoint: Arc<WebhookEndpoint>,
+    tasks: &mut JoinSet<()>,
+) {
     tasks.spawn(async move {
         let (mut comparison, mut failed) = (Comparison::default(), false);
         let mut has_widened = false;
@@ -47,7 +51,10 @@ pub fn start(alertmanagers: Alertmanagers, endpoint: Arc<WebhookEndpoint>, tasks
                 }
                 Err(error) if !failed => {
                     failed = true;
-                    warn!(error = format!("{error:#}"), "cannot ask Alertmanager which alerts it has");
+                    warn!(
+                        error = format!("{error:#}"),
+                        "cannot ask Alertmanager which alerts it has"
+                    );
                 }
                 Err(_) => {}
             }
@@ -57,7 +64,10 @@ pub fn start(alertmanagers: Alertmanagers, endpoint: Arc<WebhookEndpoint>, tasks
 
 /// Gives each alert whose exporter has moved the fingerprint under which the engine knows it.
 fn follow_moves(engine: &Engine, answer: &mut Answer) {
-    let listed: Vec<_> = answer.alerts().map(|alert| (alert.firing(), !alert.is_sent())).collect();
+    let listed: Vec<_> = answer
+        .alerts()
+        .map(|alert| (alert.firing(), !alert.is_sent()))
+        .collect();
     let first = engine.first_fingerprints(&listed);
     for alert in answer.groups.iter_mut().flat_map(|group| &mut group.alerts) {
         if let Some(fingerprint) = first.get(&alert.fingerprint) {
@@ -66,10 +76,14 @@ fn follow_moves(engine: &Engine, answer: &mut Answer) {
     }
 }
 
-/// What the engine knows of each sender. The default sender comes first, also if it has sent nothing.
+/// What the engine knows of each sender. The default sender comes first, also if it has sent
+/// nothing.
 fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
     let listed: Vec<_> = answer.alerts().map(Alert::firing).collect();
-    let others = engine.senders().map(|(name, _)| name).filter(|name| *name != DEFAULT_SENDER);
+    let others = engine
+        .senders()
+        .map(|(name, _)| name)
+        .filter(|name| *name != DEFAULT_SENDER);
     let sender = |name: &str| Sender {
         name: name.to_owned(),
         groups: engine.reported_groups(name),
@@ -80,26 +94,51 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
             .filter(|alert| engine.has_ended(name, alert) || engine.policy().drops(&alert.labels))
             .map(|alert| alert.fingerprint.clone())
             .collect(),
-        lacks_watchdog: engine.last_watchdog_at(name).is_none_or(|at| now.since(at) >= WATCHDOG_LATE),
+        lacks_watchdog: engine
+            .last_watchdog_at(name)
+            .is_none_or(|at| now.since(at) >= WATCHDOG_LATE),
     };
-    std::iter::once(DEFAULT_SENDER).chain(others).map(sender).collect()
+    std::iter::once(DEFAULT_SENDER)
+        .chain(others)
+        .map(sender)
+        .collect()
 }
 
 /// Applies the differences.
 async fn correct(endpoint: &WebhookEndpoint, sender: &str, differences: Differences) {
-    let Differences { gone, suppressed, unsent, listed, watchdogs } = differences;
+    let Differences {
+        gone,
+        suppressed,
+        unsent,
+        listed,
+        watchdogs,
+    } = differences;
     let mut events = Vec::new();
     if !listed.is_empty() {
-        events.push(Event::Listed { source: sender.to_owned(), alerts: listed });
+        events.push(Event::Listed {
+            source: sender.to_owned(),
+            alerts: listed,
+        });
+    }
+    events.extend(watchdogs.into_iter().map(|alert| Event::Reported {
+        source: sender.to_owned(),
+        watchdog: Box::new(alert),
+    }));
+    if !gone.is_empty() {
+        info!(
+            alerts = gone.len(),
+            "Alertmanager no longer has alerts whose end it never reported"
+        );
+        events.push(Event::Gone {
+            source: sender.to_owned(),
+            alerts: gone,
+        });
     }
     events.extend(
-        watchdogs.into_iter().map(|alert| Event::Reported { source: sender.to_owned(), watchdog: Box::new(alert) }),
+        suppressed
+            .into_iter()
+            .map(|(group, suppression)| Event::Suppressed { group, suppression }),
     );
-    if !gone.is_empty() {
-        info!(alerts = gone.len(), "Alertmanager no longer has alerts whose end it never reported");
-        events.push(Event::Gone { source: sender.to_owned(), alerts: gone });
-    }
-    events.extend(suppressed.into_iter().map(|(group, suppression)| Event::Suppressed { group, suppression }));
     for event in events {
         let _ = endpoint.events.submit(event, Vec::new()).await;
     }

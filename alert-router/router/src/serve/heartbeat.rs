@@ -1,7 +1,7 @@
 //! Heartbeats: requests to an external monitoring service while notifications are delivered.
 //!
-//! No heartbeat is sent when the journal cannot be written, when a notification waits for too long, or when an expected sender
-//! is silent. The external service then raises its own alert.
+//! No heartbeat is sent when the journal cannot be written, when a notification waits for too long,
+//! or when an expected sender is silent. The external service then raises its own alert.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,7 +24,12 @@ const TOO_OLD: Duration = Duration::from_secs(300);
 ///
 /// # Errors
 /// No client can be made.
-pub fn start(config: &Config, shared: Arc<Shared>, secrets: Arc<Secrets>, tasks: &mut JoinSet<()>) -> Result<()> {
+pub fn start(
+    config: &Config,
+    shared: Arc<Shared>,
+    secrets: Arc<Secrets>,
+    tasks: &mut JoinSet<()>,
+) -> Result<()> {
     start_with(config, shared, &secrets.into(), tasks)
 }
 
@@ -38,8 +43,13 @@ pub fn start_with(
     credentials: &Credentials,
     tasks: &mut JoinSet<()>,
 ) -> Result<()> {
-    let Some(heartbeat) = config.heartbeat.clone() else { return Ok(()) };
-    let (client, secrets) = (client_of(&heartbeat, credentials)?, credentials.secrets.clone());
+    let Some(heartbeat) = config.heartbeat.clone() else {
+        return Ok(());
+    };
+    let (client, secrets) = (
+        client_of(&heartbeat, credentials)?,
+        credentials.secrets.clone(),
+    );
     tasks.spawn(async move {
         let mut ticks = tokio::time::interval(heartbeat.every.get());
         loop {
@@ -73,12 +83,21 @@ pub fn client() -> Result<Client> {
 }
 
 fn settings() -> Settings {
-    Settings { plain_local: true, proxies: Proxies::from_environment(&environment), ..Settings::default() }
+    Settings {
+        plain_local: true,
+        proxies: Proxies::from_environment(&environment),
+        ..Settings::default()
+    }
 }
 
 fn client_of(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<Client> {
     let extra_roots = credentials.certificate(heartbeat.extra_root_file.as_deref());
-    Client::new(Settings { extra_roots, plain_anywhere: heartbeat.allow_http, ..settings() }).context("heartbeat")
+    Client::new(Settings {
+        extra_roots,
+        plain_anywhere: heartbeat.allow_http,
+        ..settings()
+    })
+    .context("heartbeat")
 }
 
 /// Connects to the service. A request would tell it that the router works.
@@ -86,7 +105,10 @@ fn client_of(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<Client>
 /// # Errors
 /// A heartbeat would not get there.
 pub(crate) async fn check(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<String> {
-    let url = credentials.secrets.get(&heartbeat.url_file).context("its URL was not read")?;
+    let url = credentials
+        .secrets
+        .get(&heartbeat.url_file)
+        .context("its URL was not read")?;
     match client_of(heartbeat, credentials)?.reach(&Request::new(Method::GET, url.reveal())?).await {
         Ok(()) => Ok("a connection can be opened; no heartbeat was sent, so the rest of the URL is not checked".into()),
         Err(error) if error.kind == ErrorKind::Unusable => {
@@ -104,7 +126,10 @@ pub async fn send(client: &Client, url: &Secret) -> Result<(), String> {
     let request = Request::new(Method::GET, url.reveal()).map_err(|error| error.to_string())?;
     match client.send(request).await {
         Ok(response) if (200..300).contains(&response.status) => Ok(()),
-        Ok(response) => Err(format!("the service answered with status {}", response.status)),
+        Ok(response) => Err(format!(
+            "the service answered with status {}",
+            response.status
+        )),
         Err(error) => Err(error.to_string()),
     }
 }
@@ -118,8 +143,12 @@ fn ill(shared: &Shared) -> Option<String> {
         return Some(format!("no webhook from {source}"));
     }
     let now = shared.clock.now();
-    metrics_page::targets(shared).into_iter().find_map(|(name, status)| {
-        let late = status.oldest.is_some_and(|oldest| now.since(oldest) > TOO_OLD);
-        (status.stopped || late).then(|| format!("messages do not reach the target {name}"))
-    })
+    metrics_page::targets(shared)
+        .into_iter()
+        .find_map(|(name, status)| {
+            let late = status
+                .oldest
+                .is_some_and(|oldest| now.since(oldest) > TOO_OLD);
+            (status.stopped || late).then(|| format!("messages do not reach the target {name}"))
+        })
 }

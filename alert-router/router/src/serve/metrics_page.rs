@@ -26,8 +26,14 @@ pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
     shared.metrics.show(&mut page);
     journal(shared, &mut page);
     senders(shared, &mut page);
-    page.push(&families::UNKNOWN_ALERTS, [], shared.engine().unknown_alerts());
-    let answers = Some(shared.partner()).filter(|partner| partner.asked_at.is_some()).map(|partner| partner.answers);
+    page.push(
+        &families::UNKNOWN_ALERTS,
+        [],
+        shared.engine().unknown_alerts(),
+    );
+    let answers = Some(shared.partner())
+        .filter(|partner| partner.asked_at.is_some())
+        .map(|partner| partner.answers);
     page.push_some(&families::PARTNER_UP, [], answers);
     for (name, status) in targets(shared) {
         target(shared, &mut page, &name, &status);
@@ -40,13 +46,27 @@ pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
 
 fn target(shared: &Shared, page: &mut SnapshotBuilder, name: &TargetName, status: &TargetStatus) {
     let now = shared.clock.now();
-    let oldest = status.oldest.map_or(0.0, |oldest| now.since(oldest).as_secs_f64());
+    let oldest = status
+        .oldest
+        .map_or(0.0, |oldest| now.since(oldest).as_secs_f64());
     page.push(&families::OLDEST_UNDELIVERED, [&name.0], oldest);
     page.push(&families::QUEUE_DEPTH, [&name.0], status.waiting);
     page.push(&families::TARGET_UP, [&name.0], !status.stopped);
-    page.push(&families::TARGET_FAILURES, [&name.0], status.consecutive_failures);
-    page.push(&families::OLD_TARGET_FAILURES, [&name.0], status.consecutive_failures);
-    page.push_some(&families::LAST_DELIVERY, [&name.0], status.last_delivery_at.map(|at| at.secs()));
+    page.push(
+        &families::TARGET_FAILURES,
+        [&name.0],
+        status.consecutive_failures,
+    );
+    page.push(
+        &families::OLD_TARGET_FAILURES,
+        [&name.0],
+        status.consecutive_failures,
+    );
+    page.push_some(
+        &families::LAST_DELIVERY,
+        [&name.0],
+        status.last_delivery_at.map(|at| at.secs()),
+    );
 }
 
 fn senders(shared: &Shared, page: &mut SnapshotBuilder) {

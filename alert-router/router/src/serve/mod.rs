@@ -1,7 +1,7 @@
 //! The running router: all parts are created and connected here, and all HTTP routes.
 //!
-//! [`boot`] restores the engine from the journal. [`run`] starts everything, and stops it in the order in which nothing is
-//! lost: first the HTTP server, then the workers, then the event loop.
+//! [`boot`] restores the engine from the journal. [`run`] starts everything, and stops it in the
+//! order in which nothing is lost: first the HTTP server, then the workers, then the event loop.
 
 pub mod boot;
 mod chain;
@@ -74,29 +74,52 @@ pub struct Prepared {
 /// # Errors
 /// What keeps the router from starting. A journal that cannot be opened does not.
 pub async fn run(prepared: Prepared) -> Result<()> {
-    let Prepared { config, credentials, listeners, web_config, source } = prepared;
+    let Prepared {
+        config,
+        credentials,
+        listeners,
+        web_config,
+        source,
+    } = prepared;
     let secrets = credentials.secrets.clone();
     let policy = boot::policy(&config)?;
     let mut writer = Writer::start(&config.state_dir).context("start the journal's thread")?;
     let booted = boot::boot(&mut writer, policy, &config).await?;
     let (stop, stopped) = watch::channel(false);
     let shared = booted.shared;
-    let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, booted.seq, boot::keep(&config));
-    event_loop.begin(booted.rows, booted.first, booted.opened).await;
+    let (mut event_loop, events) =
+        EventLoop::new(shared.clone(), writer, booted.seq, boot::keep(&config));
+    event_loop
+        .begin(booted.rows, booted.first, booted.opened)
+        .await;
     let event_loop = tokio::spawn(event_loop.run(stopped));
     // `Prepared` was released without the newer keys.
-    let newer = source.read_all().map(|(_, newer)| newer).unwrap_or_default();
+    let newer = source
+        .read_all()
+        .map(|(_, newer)| newer)
+        .unwrap_or_default();
     if let Some(event) = reload::apply_newer_keys(&shared, &config, newer) {
         events.submit(event, Vec::new()).await?;
     }
 
-    let mut workers = Workers::new(shared.clone(), events.clone(), credentials.clone(), booted.rate_limits);
+    let mut workers = Workers::new(
+        shared.clone(),
+        events.clone(),
+        credentials.clone(),
+        booted.rate_limits,
+    );
     let graphs = Graphs::of(&config, &credentials, &shared).context("prometheus")?;
     workers.draw_with(graphs.clone().map(Graphs::for_messages));
     // Reactions and the weekly report share the webhooks of Discord with its workers.
     let webhooks = discord::start(&config.discord, &mut workers)?;
-    let other_kinds = Config { discord: [].into(), ..config.clone() };
-    other_kinds.sections().into_iter().try_for_each(|section| section.start(&mut workers))?;
+    let other_kinds = Config {
+        discord: [].into(),
+        ..config.clone()
+    };
+    other_kinds
+        .sections()
+        .into_iter()
+        .try_for_each(|section| section.start(&mut workers))?;
     // These have nothing to finish: they are aborted at the end.
     let mut others = JoinSet::new();
     heartbeat::start_with(&config, shared.clone(), &credentials, &mut others)?;
@@ -109,12 +132,22 @@ pub async fn run(prepared: Prepared) -> Result<()> {
         compare::start(alertmanagers, endpoint.clone(), &mut others);
     }
     for webhook in &webhooks {
-        others.spawn(reactions::run(webhook.clone(), alertmanagers.clone(), events.clone()));
+        others.spawn(reactions::run(
+            webhook.clone(),
+            alertmanagers.clone(),
+            events.clone(),
+        ));
     }
     partner::watch::start(&config, &credentials, &shared, &events, &mut others)?;
     let for_partner = partner::endpoint::route(&shared, &endpoint.authentication);
     let prometheus = Arc::new(Prometheus::of(&config, &credentials).context("prometheus")?);
-    chain::start(alertmanagers.clone(), prometheus.clone(), shared.clone(), events.clone(), &mut others);
+    chain::start(
+        alertmanagers.clone(),
+        prometheus.clone(),
+        shared.clone(),
+        events.clone(),
+        &mut others,
+    );
     let config = Arc::new(config);
     shared.site().has_users = web_config.as_ref().is_some_and(WebConfig::has_users);
     reload::configure_pages(&shared, &config);
@@ -127,22 +160,58 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     let ledger = LedgerReader::new(config.state_dir.clone(), shared.clone(), secrets.clone());
     let site = read_only_site(&shared, &secrets, &ledger, endpoint).route(for_partner);
     let site = site.route(pages::wall::route(&shared, &secrets, &prometheus));
-    scrapes::start(prometheus.clone(), shared.clone(), events.clone(), &mut others).await;
-    let controls = Arc::new(Controls { access, shared: shared.clone(), events: events.clone(), prometheus });
+    scrapes::start(
+        prometheus.clone(),
+        shared.clone(),
+        events.clone(),
+        &mut others,
+    )
+    .await;
+    let controls = Arc::new(Controls {
+        access,
+        shared: shared.clone(),
+        events: events.clone(),
+        prometheus,
+    });
     let mail = config.mail.clone();
     others.spawn(
-        weekly::Reporter { controls: controls.clone(), ledger: ledger.clone(), webhooks, mail, credentials }.run(),
+        weekly::Reporter {
+            controls: controls.clone(),
+            ledger: ledger.clone(),
+            webhooks,
+            mail,
+            credentials,
+        }
+        .run(),
     );
-    let site = with_controls(site, AlertPages { controls, ledger, alertmanagers, graphs, secrets: secrets.clone() });
+    let site = with_controls(
+        site,
+        AlertPages {
+            controls,
+            ledger,
+            alertmanagers,
+            graphs,
+            secrets: secrets.clone(),
+        },
+    );
     let reloader = reload::reloader(source, config, shared, events.clone(), secrets);
-    let served = Program::new(site, listeners).web_config(web_config).reload(reloader).run().await;
+    let served = Program::new(site, listeners)
+        .web_config(web_config)
+        .reload(reloader)
+        .run()
+        .await;
 
     workers.finish(SHUTDOWN_TIMEOUT).await;
     others.shutdown().await;
     drop(events);
     let _ = stop.send(true);
-    if tokio::time::timeout(SHUTDOWN_TIMEOUT * 2, event_loop).await.is_err() {
-        warn!("the last rows were not written in time, the next start replays them from the journal");
+    if tokio::time::timeout(SHUTDOWN_TIMEOUT * 2, event_loop)
+        .await
+        .is_err()
+    {
+        warn!(
+            "the last rows were not written in time, the next start replays them from the journal"
+        );
     }
     info!("stopped");
     Ok(served?)
@@ -160,21 +229,40 @@ fn endpoint(
         shared: shared.clone(),
         authentication: Authentication::new(&config.endpoint, secrets.clone()),
         ids: DeliveryIds::default(),
-        limits: Limits { bytes, ..Limits::default() },
+        limits: Limits {
+            bytes,
+            ..Limits::default()
+        },
     })
 }
 
 /// Adds all routes that mute alerts, and guards the reload.
 fn with_controls(mut site: Site, alerts: AlertPages) -> Site {
     let (controls, alertmanagers) = (&alerts.controls.clone(), alerts.alertmanagers.clone());
-    let Controls { access, shared, events, .. } = &**controls;
-    let mut routes = vec![endpoint::maintenance::guarded(controls), pages::history::route(controls, &alerts.ledger)];
+    let Controls {
+        access,
+        shared,
+        events,
+        ..
+    } = &**controls;
+    let mut routes = vec![
+        endpoint::maintenance::guarded(controls),
+        pages::history::route(controls, &alerts.ledger),
+    ];
     routes.extend(alerts.routes());
     routes.extend(Login::routes(access));
     routes.extend(pages::close::routes(controls));
     routes.push(pages::overview::route(controls));
     if let Some(key) = access.key.clone() {
-        routes.extend(Actions { key, shared: shared.clone(), events: events.clone(), alertmanagers }.routes());
+        routes.extend(
+            Actions {
+                key,
+                shared: shared.clone(),
+                events: events.clone(),
+                alertmanagers,
+            }
+            .routes(),
+        );
         routes.extend(pages::maintenance::routes(controls));
     }
     if access.needs_login {
@@ -186,11 +274,18 @@ fn with_controls(mut site: Site, alerts: AlertPages) -> Site {
 
 /// The webhook endpoint, `/v1/maintenance`, and the pages that need only the engine and the ledger.
 #[must_use]
-pub fn site(shared: &Arc<Shared>, secrets: &Arc<Secrets>, state_dir: PathBuf, endpoint: Arc<WebhookEndpoint>) -> Site {
+pub fn site(
+    shared: &Arc<Shared>,
+    secrets: &Arc<Secrets>,
+    state_dir: PathBuf,
+    endpoint: Arc<WebhookEndpoint>,
+) -> Site {
     let maintenance = endpoint::maintenance::route(&endpoint);
     let ledger = LedgerReader::new(state_dir, shared.clone(), secrets.clone());
     let history = ledger.route("/history", pages::history::page, pages::answer);
-    read_only_site(shared, secrets, &ledger, endpoint).route(maintenance).route(history)
+    read_only_site(shared, secrets, &ledger, endpoint)
+        .route(maintenance)
+        .route(history)
 }
 
 /// The webhook endpoint, and the pages that change nothing.
@@ -209,7 +304,12 @@ fn read_only_site(
     let (metrics, ready, prefix) = (shared.clone(), shared.clone(), shared.clone());
     Site::new(about)
         .metrics(page(move || metrics_page::page(&metrics, &health)))
-        .ready(Arc::new(move || ready.journal().failing.map_or(Ok(()), |reason| Err(format!("journal: {reason}")))))
+        .ready(Arc::new(move || {
+            ready
+                .journal()
+                .failing
+                .map_or(Ok(()), |reason| Err(format!("journal: {reason}")))
+        }))
         .prefix(move || prefix.prefix())
         .route(endpoint.senders_route())
         .route(endpoint.route())
@@ -219,7 +319,12 @@ fn read_only_site(
         .route(ledger.route("/v1/ledger", since, |json| Answer::json(200, json)))
 }
 
-fn shown(path: &str, shared: &Arc<Shared>, secrets: &Arc<Secrets>, make: fn(&Shared, &Head) -> String) -> Route {
+fn shown(
+    path: &str,
+    shared: &Arc<Shared>,
+    secrets: &Arc<Secrets>,
+    make: fn(&Shared, &Head) -> String,
+) -> Route {
     let (shared, secrets) = (shared.clone(), secrets.clone());
     Route::get(path, move |request| {
         let page = secrets.scrub(&make(&shared, &request.head));
@@ -229,5 +334,10 @@ fn shown(path: &str, shared: &Arc<Shared>, secrets: &Arc<Secrets>, make: fn(&Sha
 
 /// `GET /v1/ledger?since=SEQ`: what happened, as JSON.
 fn since(directory: &Path, head: &Head, _now: Timestamp) -> Result<String, LedgerError> {
-    ledger::since(directory, head.query("since").and_then(|text| text.parse().ok()).unwrap_or(0))
+    ledger::since(
+        directory,
+        head.query("since")
+            .and_then(|text| text.parse().ok())
+            .unwrap_or(0),
+    )
 }

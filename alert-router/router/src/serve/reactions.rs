@@ -1,10 +1,13 @@
-//! Reads the open messages of a Discord webhook in turn, and carries out what their reactions ask for.
+//! Reads the open messages of a Discord webhook in turn, and carries out what their reactions ask
+//! for.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Result;
-use gjallarhorn_engine::{Engine, NewReaction, OpenMessage, ReactionChange, ReactionSilence, TargetName};
+use gjallarhorn_engine::{
+    Engine, NewReaction, OpenMessage, ReactionChange, ReactionSilence, TargetName,
+};
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 
@@ -17,7 +20,8 @@ use crate::targets::discord::transport::Webhook;
 const PAUSE: Duration = Duration::from_secs(2);
 /// The longest pause after failures. Discord bans an address that goes on using a deleted webhook.
 const MAX_PAUSE: Duration = Duration::from_secs(300);
-/// The shortest time between two reads of one message, and between two failed requests to Alertmanager.
+/// The shortest time between two reads of one message, and between two failed requests to
+/// Alertmanager.
 const INTERVAL: Duration = Duration::from_secs(30);
 /// The most messages that are read.
 const MAX_MESSAGES: usize = 100;
@@ -36,10 +40,21 @@ struct Reader {
 }
 
 /// Runs until it is aborted. It sends no request while reactions are off, or nothing is open.
-pub(super) async fn run(webhook: Webhook, alertmanagers: Option<Alertmanagers>, events: EventSender) {
+pub(super) async fn run(
+    webhook: Webhook,
+    alertmanagers: Option<Alertmanagers>,
+    events: EventSender,
+) {
     let (target, asked) = (TargetName(webhook.name.clone()), BTreeMap::new());
-    let mut reader =
-        Reader { webhook, target, alertmanagers, events, asked, requests: 0, alertmanager_failed_at: None };
+    let mut reader = Reader {
+        webhook,
+        target,
+        alertmanagers,
+        events,
+        asked,
+        requests: 0,
+        alertmanager_failed_at: None,
+    };
     let (mut pause, mut asked_at) = (PAUSE, Instant::now());
     loop {
         sleep(PAUSE).await;
@@ -62,19 +77,31 @@ pub(super) async fn run(webhook: Webhook, alertmanagers: Option<Alertmanagers>, 
 
 impl Reader {
     fn open_messages(&self) -> Vec<OpenMessage> {
-        self.webhook.shared.engine().open_messages(&self.target, MAX_MESSAGES)
+        self.webhook
+            .shared
+            .engine()
+            .open_messages(&self.target, MAX_MESSAGES)
     }
 
     /// The message to read now.
     fn next(&mut self) -> Option<OpenMessage> {
         let open = self.open_messages();
-        self.asked.retain(|id, _| open.iter().any(|message| message.id == *id));
+        self.asked
+            .retain(|id, _| open.iter().any(|message| message.id == *id));
         let asked_at = |message: &&OpenMessage| self.asked.get(&message.id).map(|(at, _)| *at);
-        let is_due = |message: &&OpenMessage| asked_at(message).is_none_or(|at| at.elapsed() >= INTERVAL);
+        let is_due =
+            |message: &&OpenMessage| asked_at(message).is_none_or(|at| at.elapsed() >= INTERVAL);
         let (preferred, others) = open.split_at(PREFERRED.min(open.len()));
-        let order = if self.requests % 4 == 3 { [others, preferred] } else { [preferred, others] };
-        let next = order.into_iter().find_map(|messages| messages.iter().filter(is_due).min_by_key(asked_at))?;
-        (self.webhook.has_room_for_read() && self.webhook.shared.may_use(&self.target)).then(|| next.clone())
+        let order = if self.requests % 4 == 3 {
+            [others, preferred]
+        } else {
+            [preferred, others]
+        };
+        let next = order
+            .into_iter()
+            .find_map(|messages| messages.iter().filter(is_due).min_by_key(asked_at))?;
+        (self.webhook.has_room_for_read() && self.webhook.shared.may_use(&self.target))
+            .then(|| next.clone())
     }
 
     async fn read(&mut self, message: OpenMessage) -> Result<()> {
@@ -88,7 +115,8 @@ impl Reader {
         let last_read = last_read.replace(message.clone());
         for reaction in message.reactions.difference(&read.reactions) {
             info!(target_name = %self.target, ?reaction, "a person has taken a reaction back");
-            self.submit(ReactionChange::Removed(id.clone(), *reaction)).await?;
+            self.submit(ReactionChange::Removed(id.clone(), *reaction))
+                .await?;
         }
         for reaction in read.reactions.difference(&message.reactions) {
             info!(target_name = %self.target, ?reaction, "a person has reacted");
@@ -96,7 +124,12 @@ impl Reader {
             let silences = self.make_silences(&new).await;
             self.submit(ReactionChange::Added(new, silences)).await?;
         }
-        match self.open_messages().into_iter().find(|open| open.id == *id).and_then(|open| open.confirmation) {
+        match self
+            .open_messages()
+            .into_iter()
+            .find(|open| open.id == *id)
+            .and_then(|open| open.confirmation)
+        {
             Some(confirmation) => self.webhook.confirm(id, &read, &confirmation).await,
             None => Ok(()),
         }
@@ -106,10 +139,20 @@ impl Reader {
     async fn make_silences(&self, reaction: &NewReaction) -> Vec<ReactionSilence> {
         let shared = &self.webhook.shared;
         let wanted = shared.engine().silences_for(reaction, shared.clock.now());
-        let Some(until) = wanted.first().map(|silence| silence.until) else { return wanted };
-        let alerts = wanted.iter().map(|silence| silence.labels.clone()).collect();
-        let Err(error) = silences::make(self.alertmanagers.as_ref(), alerts, until).await else { return wanted };
-        warn!(reason = format!("{error:#}"), "cannot make a silence, the reaction only pauses the reminders");
+        let Some(until) = wanted.first().map(|silence| silence.until) else {
+            return wanted;
+        };
+        let alerts = wanted
+            .iter()
+            .map(|silence| silence.labels.clone())
+            .collect();
+        let Err(error) = silences::make(self.alertmanagers.as_ref(), alerts, until).await else {
+            return wanted;
+        };
+        warn!(
+            reason = format!("{error:#}"),
+            "cannot make a silence, the reaction only pauses the reminders"
+        );
         // Some may have been made before the failure.
         let _ = self.expire(&wanted).await;
         Vec::new()
@@ -117,15 +160,29 @@ impl Reader {
 
     /// Both routers of a pair do this, because ending a silence twice does no harm.
     async fn end_spent_silences(&mut self) {
-        if self.alertmanager_failed_at.is_some_and(|at| at.elapsed() < INTERVAL) {
+        if self
+            .alertmanager_failed_at
+            .is_some_and(|at| at.elapsed() < INTERVAL)
+        {
             return;
         }
         let shared = &self.webhook.shared;
-        let Some((message, spent)) = shared.engine().spent_silences(&self.target, shared.clock.now()) else { return };
+        let Some((message, spent)) = shared
+            .engine()
+            .spent_silences(&self.target, shared.clock.now())
+        else {
+            return;
+        };
         match self.expire(&spent).await {
-            Ok(()) => drop(self.submit(ReactionChange::SilencesEnded(message, spent)).await),
+            Ok(()) => drop(
+                self.submit(ReactionChange::SilencesEnded(message, spent))
+                    .await,
+            ),
             Err(error) => {
-                warn!(reason = format!("{error:#}"), "cannot end the silence of a reaction");
+                warn!(
+                    reason = format!("{error:#}"),
+                    "cannot end the silence of a reaction"
+                );
                 self.alertmanager_failed_at = Some(Instant::now());
             }
         }
@@ -133,7 +190,9 @@ impl Reader {
 
     /// A silence of the same alert with another end was made in another way, and stays.
     async fn expire(&self, spent: &[ReactionSilence]) -> Result<()> {
-        let Some(alertmanagers) = &self.alertmanagers else { return Ok(()) };
+        let Some(alertmanagers) = &self.alertmanagers else {
+            return Ok(());
+        };
         let (alertmanagers, _) = alertmanagers.answering().await?;
         let alerts: Vec<_> = spent.iter().map(|silence| silence.labels.clone()).collect();
         for (id, until) in alertmanagers.own_silences(&alerts).await? {
@@ -146,7 +205,9 @@ impl Reader {
     }
 
     async fn submit(&self, change: ReactionChange) -> Result<()> {
-        self.events.submit(Engine::reacted(change), Vec::new()).await?;
+        self.events
+            .submit(Engine::reacted(change), Vec::new())
+            .await?;
         Ok(())
     }
 }

@@ -47,7 +47,8 @@ pub struct Overrides {
 }
 
 impl Source {
-    /// The file that is read: the named one, else [`DEFAULT_FILE`] if there is one. Without a file the defaults apply.
+    /// The file that is read: the named one, else [`DEFAULT_FILE`] if there is one. Without a file
+    /// the defaults apply.
     #[must_use]
     pub fn file(&self) -> Option<PathBuf> {
         config_file(self.path.as_deref(), Path::new(DEFAULT_FILE))
@@ -56,7 +57,10 @@ impl Source {
     /// One sentence for each deprecated key in the file.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
-        self.file().and_then(|path| load(&path).ok()).map(|file| deprecated::warnings(&file)).unwrap_or_default()
+        self.file()
+            .and_then(|path| load(&path).ok())
+            .map(|file| deprecated::warnings(&file))
+            .unwrap_or_default()
     }
 
     /// Reads and checks the configuration.
@@ -80,12 +84,21 @@ impl Source {
         if let Some(directory) = &self.overrides.state_dir {
             config.state_dir.clone_from(directory);
         }
-        let wrong = [check(&config, self.allow_unauthenticated), check_newer(&config, &newer)].concat();
+        let wrong = [
+            check(&config, self.allow_unauthenticated),
+            check_newer(&config, &newer),
+        ]
+        .concat();
         if wrong.is_empty() {
             return Ok((config, newer));
         }
         let place = file.map_or_else(String::new, |path| format!("{}: ", path.display()));
-        Err(wrong.iter().map(|complaint| format!("{place}{complaint}")).collect::<Vec<_>>().join("\n").into())
+        Err(wrong
+            .iter()
+            .map(|complaint| format!("{place}{complaint}"))
+            .collect::<Vec<_>>()
+            .join("\n")
+            .into())
     }
 }
 
@@ -99,9 +112,15 @@ pub fn reloader(
 ) -> impl FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send + 'static {
     move || {
         let (config, newer) = source.read_all()?;
-        source.warnings().iter().for_each(|warning| warn!("{warning}"));
+        source
+            .warnings()
+            .iter()
+            .for_each(|warning| warn!("{warning}"));
         if let Some(section) = running.needs_restart(&config) {
-            return Err(format!("`{section}` has changed, and that needs a restart; nothing was changed").into());
+            return Err(format!(
+                "`{section}` has changed, and that needs a restart; nothing was changed"
+            )
+            .into());
         }
         let policy = boot::policy(&config).map_err(|error| error.to_string())?;
         let configured = {
@@ -116,38 +135,63 @@ pub fn reloader(
         configure_pages(&shared, &config);
         let secrets = secrets.refresh(&environment);
         shared.announce(u64::MAX);
-        Ok(format!("routes and timing are in force, {secrets} secrets have changed"))
+        Ok(format!(
+            "routes and timing are in force, {secrets} secrets have changed"
+        ))
     }
 }
 
 /// Puts the newer keys into force. Returns the event that the engine needs for that.
-pub(super) fn apply_newer_keys(shared: &Shared, config: &Config, newer: NewerKeys) -> Option<Event> {
+pub(super) fn apply_newer_keys(
+    shared: &Shared,
+    config: &Config,
+    newer: NewerKeys,
+) -> Option<Event> {
     *shared.weekly_report() = newer.weekly_report.into_iter().map(TargetName).collect();
     let targets = config.discord.keys().filter(|_| newer.reactions);
-    shared.engine().read_reactions(targets.cloned().map(TargetName).collect())
+    shared
+        .engine()
+        .read_reactions(targets.cloned().map(TargetName).collect())
 }
 
 /// Gives the pages their path and their warnings, and logs these.
 pub(super) fn configure_pages(shared: &Shared, config: &Config) {
-    let url = config.external_url.as_deref().and_then(|url| url::Url::parse(url).ok()).filter(url::Url::has_host);
+    let url = config
+        .external_url
+        .as_deref()
+        .and_then(|url| url::Url::parse(url).ok())
+        .filter(url::Url::has_host);
     let mut site = shared.site();
-    site.prefix = url.map(|url| url.path().trim_end_matches('/').to_owned()).unwrap_or_default();
+    site.prefix = url
+        .map(|url| url.path().trim_end_matches('/').to_owned())
+        .unwrap_or_default();
     site.warnings = access::warnings_with(config, site.has_users);
     site.warnings.iter().for_each(|warning| warn!("{warning}"));
 }
 
-/// Looks at the secret files now and then; a target that was stopped for its secret is tried again with the new one.
-pub fn watch_secrets(secrets: Arc<Secrets>, shared: Arc<Shared>, events: EventSender, tasks: &mut JoinSet<()>) {
+/// Looks at the secret files now and then; a target that was stopped for its secret is tried again
+/// with the new one.
+pub fn watch_secrets(
+    secrets: Arc<Secrets>,
+    shared: Arc<Shared>,
+    events: EventSender,
+    tasks: &mut JoinSet<()>,
+) {
     tasks.spawn(async move {
         loop {
             tokio::time::sleep(LOOK).await;
             let looking = secrets.clone();
-            let changed = tokio::task::spawn_blocking(move || looking.refresh(&environment)).await.unwrap_or(0);
+            let changed = tokio::task::spawn_blocking(move || looking.refresh(&environment))
+                .await
+                .unwrap_or(0);
             if changed == 0 {
                 continue;
             }
             info!(changed, "secrets were read again");
-            for (target, _) in metrics_page::targets(&shared).into_iter().filter(|(_, status)| status.stopped) {
+            for (target, _) in metrics_page::targets(&shared)
+                .into_iter()
+                .filter(|(_, status)| status.stopped)
+            {
                 let _ = events.submit(Event::Resumed { target }, Vec::new()).await;
             }
         }

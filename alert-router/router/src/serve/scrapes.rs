@@ -1,4 +1,5 @@
-//! Asks Prometheus about the scrape targets of other projects' alerts that have ended, and tells the engine.
+//! Asks Prometheus about the scrape targets of other projects' alerts that have ended, and tells
+//! the engine.
 //!
 //! The queries are constant. Labels are compared here, so no label value becomes a part of one.
 
@@ -23,7 +24,8 @@ const PAUSE: Duration = Duration::from_secs(1);
 /// Between two questions about the same alerts.
 const INTERVAL: Duration = Duration::from_secs(30);
 
-/// Tells the engine whether Prometheus is asked, before the first webhook can arrive, and starts the questions.
+/// Tells the engine whether Prometheus is asked, before the first webhook can arrive, and starts
+/// the questions.
 pub(super) async fn start(
     prometheus: Arc<Option<Prometheus>>,
     shared: Arc<Shared>,
@@ -48,7 +50,9 @@ async fn keep_asking(server: &Api, shared: &Shared, events: &EventSender) {
         changes.mark_unchanged();
         let questions = shared.engine().scrape_questions();
         let is_idle = questions.is_empty();
-        if !is_idle && (due <= Instant::now() || questions.iter().any(|question| question.last.is_none())) {
+        if !is_idle
+            && (due <= Instant::now() || questions.iter().any(|question| question.last.is_none()))
+        {
             if let Some(event) = Engine::scraped(&answer(server, questions).await) {
                 let _ = events.submit(event, Vec::new()).await;
             }
@@ -65,12 +69,19 @@ async fn keep_asking(server: &Api, shared: &Shared, events: &EventSender) {
 async fn answer(server: &Api, questions: Vec<ScrapeQuestion>) -> Vec<(ScrapeQuestion, Scrape)> {
     let sight = look(server).await;
     if let Err(reason) = &sight
-        && questions.iter().any(|question| question.last != Some(Scrape::NoAnswer))
+        && questions
+            .iter()
+            .any(|question| question.last != Some(Scrape::NoAnswer))
     {
-        warn!(reason, "cannot ask Prometheus whether an alert has ended for lack of data");
+        warn!(
+            reason,
+            "cannot ask Prometheus whether an alert has ended for lack of data"
+        );
     }
     let answer = |question: ScrapeQuestion| {
-        let answer = sight.as_ref().map_or(Scrape::NoAnswer, |sight| sight.of(&question.labels, question.was_away));
+        let answer = sight.as_ref().map_or(Scrape::NoAnswer, |sight| {
+            sight.of(&question.labels, question.was_away)
+        });
         (question, answer)
     };
     questions.into_iter().map(answer).collect()

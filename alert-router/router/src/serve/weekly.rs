@@ -1,4 +1,5 @@
-//! Sends the weekly report. [`content`] makes it, with the lines that [`numbers`] gets from Prometheus.
+//! Sends the weekly report. [`content`] makes it, with the lines that [`numbers`] gets from
+//! Prometheus.
 
 mod content;
 mod numbers;
@@ -26,7 +27,8 @@ use crate::targets::mail::Mail;
 const HOUR: i64 = 9;
 /// How often to look whether one is due.
 const LOOK: Duration = Duration::from_secs(3);
-/// How long a report waits after a failure, or after a start for the Watchdog alert. Prometheus may be starting too.
+/// How long a report waits after a failure, or after a start for the Watchdog alert. Prometheus may
+/// be starting too.
 const WAIT: Duration = Duration::from_secs(10 * 60);
 
 /// What the report is made of, and where it can go.
@@ -42,7 +44,13 @@ impl Reporter {
     /// Runs until it is aborted.
     pub(super) async fn run(self) {
         let (shared, started) = (&self.controls.shared, Instant::now());
-        let has_watchdog = || shared.arrived().senders.iter().any(|sender| sender.watchdog_age_seconds.is_some());
+        let has_watchdog = || {
+            shared
+                .arrived()
+                .senders
+                .iter()
+                .any(|sender| sender.watchdog_age_seconds.is_some())
+        };
         while started.elapsed() < WAIT && !has_watchdog() {
             sleep(LOOK).await;
         }
@@ -71,25 +79,45 @@ impl Reporter {
             }
             self.send(target).await?;
         }
-        events.submit(Engine::weekly_report_sent(target.clone(), day), Vec::new()).await?;
+        events
+            .submit(Engine::weekly_report_sent(target.clone(), day), Vec::new())
+            .await?;
         info!(target_name = %target, by_partner, "weekly report sent");
         Ok(())
     }
 
     async fn send(&self, target: &TargetName) -> Result<()> {
         let report = content::report(&self.controls, &self.ledger).await;
-        if let Some(webhook) = self.webhooks.iter().find(|webhook| webhook.name == target.0) {
+        if let Some(webhook) = self
+            .webhooks
+            .iter()
+            .find(|webhook| webhook.name == target.0)
+        {
             ensure!(webhook.has_room_for_message(), "alerts need the rate limit");
-            return delivered(webhook.request(None, request::create(&report.discord())?, false).await.outcome);
+            return delivered(
+                webhook
+                    .request(None, request::create(&report.discord())?, false)
+                    .await
+                    .outcome,
+            );
         }
-        let mail = report.mail(format!("weekly-{target}-{}", self.controls.shared.clock.now().0));
-        self.mail.as_ref().context("no such target")?.send(&target.0, &mail, &self.credentials).await
+        let mail = report.mail(format!(
+            "weekly-{target}-{}",
+            self.controls.shared.clock.now().0
+        ));
+        self.mail
+            .as_ref()
+            .context("no such target")?
+            .send(&target.0, &mail, &self.credentials)
+            .await
     }
 }
 
 /// The last Sunday on which a report became due.
 fn last_due(now: Timestamp, zone: TimeZone) -> Result<Date> {
-    let local = jiff::Timestamp::from_millisecond(now.0)?.to_zoned_datetime(zone).datetime();
+    let local = jiff::Timestamp::from_millisecond(now.0)?
+        .to_zoned_datetime(zone)
+        .datetime();
     let day = local.checked_sub(HOUR.hours())?.date();
     Ok(day.checked_sub(day.weekday().to_sunday_zero_offset().days())?)
 }

@@ -17,13 +17,24 @@ const PNG: &str = "image/png";
 impl File {
     /// A list of alerts.
     pub(crate) fn text(name: &str, bytes: impl Into<Bytes>) -> File {
-        let name = name.chars().filter(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(*letter)).collect();
-        File { name, content_type: "text/plain; charset=utf-8", bytes: bytes.into() }
+        let name = name
+            .chars()
+            .filter(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(*letter))
+            .collect();
+        File {
+            name,
+            content_type: "text/plain; charset=utf-8",
+            bytes: bytes.into(),
+        }
     }
 
     /// A graph.
     pub(crate) fn graph(bytes: Bytes) -> File {
-        File { name: "graph.png".into(), content_type: PNG, bytes }
+        File {
+            name: "graph.png".into(),
+            content_type: PNG,
+            bytes,
+        }
     }
 
     pub(crate) fn is_image(&self) -> bool {
@@ -31,23 +42,43 @@ impl File {
     }
 }
 
-/// The content type and the body of a form with text fields and, in the field `name`, a file. The boundary is a hash of the content, so
-/// the content cannot contain it.
+/// The content type and the body of a form with text fields and, in the field `name`, a file. The
+/// boundary is a hash of the content, so the content cannot contain it.
 pub(crate) fn encode(fields: &[(&str, &[u8])], name: &str, file: &File) -> (String, Bytes) {
-    let hash = fields.iter().fold(Sha256::new(), |hash, (_, value)| hash.chain_update(value));
+    let hash = fields
+        .iter()
+        .fold(Sha256::new(), |hash, (_, value)| hash.chain_update(value));
     let hash = hash.chain_update(&file.bytes).finalize();
-    let boundary = hash.iter().take(12).fold(String::from("gjallarhorn-"), |text, byte| text + &format!("{byte:02x}"));
-    let head = |name: &str| format!("--{boundary}\r\nContent-Disposition: form-data; name=\"{name}\"");
+    let boundary = hash
+        .iter()
+        .take(12)
+        .fold(String::from("gjallarhorn-"), |text, byte| {
+            text + &format!("{byte:02x}")
+        });
+    let head =
+        |name: &str| format!("--{boundary}\r\nContent-Disposition: form-data; name=\"{name}\"");
     let mut bytes = Vec::with_capacity(file.bytes.len() + 8192);
     for (name, value) in fields {
-        let kind = if name.ends_with("_json") { "\r\nContent-Type: application/json" } else { "" };
+        let kind = if name.ends_with("_json") {
+            "\r\nContent-Type: application/json"
+        } else {
+            ""
+        };
         bytes.extend_from_slice(format!("{}{kind}\r\n\r\n", head(name)).as_bytes());
         bytes.extend_from_slice(value);
         bytes.extend_from_slice(b"\r\n");
     }
-    let head = format!("{}; filename=\"{}\"\r\nContent-Type: {}\r\n\r\n", head(name), file.name, file.content_type);
+    let head = format!(
+        "{}; filename=\"{}\"\r\nContent-Type: {}\r\n\r\n",
+        head(name),
+        file.name,
+        file.content_type
+    );
     bytes.extend_from_slice(head.as_bytes());
     bytes.extend_from_slice(&file.bytes);
     bytes.extend_from_slice(format!("\r\n--{boundary}--\r\n").as_bytes());
-    (format!("multipart/form-data; boundary={boundary}"), bytes.into())
+    (
+        format!("multipart/form-data; boundary={boundary}"),
+        bytes.into(),
+    )
 }

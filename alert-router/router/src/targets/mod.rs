@@ -1,8 +1,9 @@
-//! The kinds of notification targets. Each is one folder with its configuration, its questions of `setup`, its part of `check`, its
-//! layout and its transport.
+//! The kinds of notification targets. Each is one folder with its configuration, its questions of
+//! `setup`, its part of `check`, its layout and its transport.
 //!
-//! The engine knows what a target can do ([`gjallarhorn_engine::Capabilities`]), not of which kind it is. To add a kind, write a
-//! folder whose section implements [`Section`] and [`setup::Kind`], and name it in this file.
+//! The engine knows what a target can do ([`gjallarhorn_engine::Capabilities`]), not of which kind
+//! it is. To add a kind, write a folder whose section implements [`Section`] and [`setup::Kind`],
+//! and name it in this file.
 
 mod chat;
 mod form;
@@ -19,8 +20,8 @@ pub mod preview;
 pub mod slack;
 pub mod telegram;
 
-/// Calls the macro `$then` with all kinds, in the order in which `setup` asks for them: the key in the configuration, and the type
-/// of its section.
+/// Calls the macro `$then` with all kinds, in the order in which `setup` asks for them: the key in
+/// the configuration, and the type of its section.
 macro_rules! with_kinds {
     ($then:ident) => {
         $then! {

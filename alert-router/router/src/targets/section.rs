@@ -5,7 +5,9 @@ use std::path::Path;
 use std::pin::Pin;
 
 use anyhow::{Result, bail};
-use gjallarhorn_engine::{ChatMessage, Importance, Outcome, Preview, PushMessage, Severity, Span, Target};
+use gjallarhorn_engine::{
+    ChatMessage, Importance, Outcome, Preview, PushMessage, Severity, Span, Target,
+};
 use gjallarhorn_service::secret::SecretFile;
 
 use crate::secrets::Credentials;
@@ -14,12 +16,14 @@ use crate::worker::Workers;
 /// A future whose type is not named.
 pub type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 
-/// The section of the configuration for one kind of target, with everything that differs between the kinds.
+/// The section of the configuration for one kind of target, with everything that differs between
+/// the kinds.
 pub trait Section {
     /// The targets of this kind: name, capabilities, and who is mentioned.
     fn targets(&self) -> Vec<(&str, Target)>;
 
-    /// Whether messages leave the router. Only such targets can be checked and tested from the command line.
+    /// Whether messages leave the router. Only such targets can be checked and tested from the
+    /// command line.
     fn is_remote(&self) -> bool {
         true
     }
@@ -46,7 +50,10 @@ pub trait Section {
     fn start(&self, workers: &mut Workers) -> Result<()>;
 
     /// Connects to each server without sending a message: what was checked, and the result.
-    fn check<'a>(&'a self, _credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+    fn check<'a>(
+        &'a self,
+        _credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
         Box::pin(async { Vec::new() })
     }
 
@@ -79,16 +86,38 @@ impl TestMessage {
             Severity::Warning => Importance::Normal,
             Severity::Info => Importance::Low,
         };
-        let (title, text) = (format!("🧪 {}", self.message.line), "This is a test.".to_owned());
-        PushMessage { title, text, importance, ..PushMessage::default() }
+        let (title, text) = (
+            format!("🧪 {}", self.message.line),
+            "This is a test.".to_owned(),
+        );
+        PushMessage {
+            title,
+            text,
+            importance,
+            ..PushMessage::default()
+        }
     }
 
     /// The test as the message of a chat service.
     #[must_use]
     pub fn chat(&self) -> ChatMessage {
-        let (PushMessage { title: line, text, .. }, silent) = (self.push(), self.severity == Severity::Info);
-        let (paragraphs, announces) = (vec![vec![Span::Plain(text)]], (!silent).then_some(self.severity));
-        ChatMessage { line, paragraphs, silent, announces, ..ChatMessage::default() }
+        let (
+            PushMessage {
+                title: line, text, ..
+            },
+            silent,
+        ) = (self.push(), self.severity == Severity::Info);
+        let (paragraphs, announces) = (
+            vec![vec![Span::Plain(text)]],
+            (!silent).then_some(self.severity),
+        );
+        ChatMessage {
+            line,
+            paragraphs,
+            silent,
+            announces,
+            ..ChatMessage::default()
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! What `setup` needs of a kind of target, and what it offers to one. Each target is checked live before it is accepted.
+//! What `setup` needs of a kind of target, and what it offers to one. Each target is checked live
+//! before it is accepted.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -12,7 +13,8 @@ use super::section::Section;
 use crate::secrets::Credentials;
 use crate::terminal::{ask_secret, print};
 
-/// The part of `setup` for one kind of target. The kind's section of the configuration implements it.
+/// The part of `setup` for one kind of target. The kind's section of the configuration implements
+/// it.
 pub trait Kind: Section {
     /// The flags that answer its questions beforehand. Their names begin with the kind's key.
     type Flags: clap::Args + Clone + Debug + Default;
@@ -23,7 +25,8 @@ pub trait Kind: Section {
     /// What a flag says cannot be used, or standard input has ended.
     fn set_up(&mut self, flags: &Self::Flags, setup: &mut Setup) -> Result<()>;
 
-    /// The YAML below the section's key, indented, with the keys that `setup` knows. Empty if there is nothing to write.
+    /// The YAML below the section's key, indented, with the keys that `setup` knows. Empty if there
+    /// is nothing to write.
     fn text(&self) -> String;
 }
 
@@ -42,7 +45,10 @@ impl Given {
     /// A secret that was typed.
     #[must_use]
     pub(crate) fn typed(secret: Secret) -> Given {
-        Given { place: SecretFile::new(Self::ANSWER), secret }
+        Given {
+            place: SecretFile::new(Self::ANSWER),
+            secret,
+        }
     }
 
     /// The secret in the file that a flag names.
@@ -69,14 +75,16 @@ pub struct Setup {
     pub(crate) secrets: Vec<(PathBuf, Secret)>,
     /// The folder for these files.
     pub(crate) folder: PathBuf,
-    /// A secret that was typed before its kind of target was known. The next question for a secret takes it.
+    /// A secret that was typed before its kind of target was known. The next question for a secret
+    /// takes it.
     pub(crate) typed: Option<Secret>,
     /// The person wants `reactions: true`.
     pub(crate) adds_reactions: bool,
 }
 
 impl Setup {
-    /// Gives `take` the secret in the file of a flag, or asks for one until `take` accepts it. `is_set`: there is one already.
+    /// Gives `take` the secret in the file of a flag, or asks for one until `take` accepts it.
+    /// `is_set`: there is one already.
     pub(crate) fn secret(
         &mut self,
         flag: Option<&Path>,
@@ -103,8 +111,13 @@ impl Setup {
 
     /// Plans to write a secret into `file`, or into a file of our own if that is not a plain path.
     pub(crate) fn store(&mut self, file: SecretFile, name: &str, given: &Given) -> SecretFile {
-        let file = if file.to_string().starts_with('/') { file } else { self.new_file(name) };
-        self.secrets.push((PathBuf::from(file.to_string()), given.secret.clone()));
+        let file = if file.to_string().starts_with('/') {
+            file
+        } else {
+            self.new_file(name)
+        };
+        self.secrets
+            .push((PathBuf::from(file.to_string()), given.secret.clone()));
         file
     }
 
@@ -119,18 +132,24 @@ pub(super) fn existing_or<T>(named: &BTreeMap<String, T>, usual: &str) -> String
     named.keys().next().map_or(usual, String::as_str).to_owned()
 }
 
-/// Connects to the servers of a section, as the verb `check` does. `given` is a secret that is not in its file yet.
+/// Connects to the servers of a section, as the verb `check` does. `given` is a secret that is not
+/// in its file yet.
 pub(super) fn check(section: &dyn Section, given: Option<&Given>) -> Result<()> {
     if let Some(error) = section.errors().into_iter().next() {
         bail!("{error}");
     }
     let is_given = |file: &SecretFile| given.is_some_and(|given| given.place == *file);
-    let stored: Vec<&SecretFile> = section.secret_files().into_iter().filter(|file| !is_given(file)).collect();
+    let stored: Vec<&SecretFile> = section
+        .secret_files()
+        .into_iter()
+        .filter(|file| !is_given(file))
+        .collect();
     let credentials = Credentials::read(&stored, &section.certificate_files())?;
     if let Some(given) = given {
         credentials.secrets.hold(&given.place, given.secret.clone());
     }
-    for (what, found) in runtime::block_on(async { anyhow::Ok(section.check(&credentials).await) })? {
+    for (what, found) in runtime::block_on(async { anyhow::Ok(section.check(&credentials).await) })?
+    {
         match found {
             Ok(words) => print(&format!("{what}: {words}\n")),
             Err(error) => bail!("{what}: {error:#}"),
@@ -139,7 +158,8 @@ pub(super) fn check(section: &dyn Section, given: Option<&Given>) -> Result<()> 
     Ok(())
 }
 
-/// A text as YAML: plain if it is a path, a host or an address, otherwise in quotes as in JSON, which YAML contains.
+/// A text as YAML: plain if it is a path, a host or an address, otherwise in quotes as in JSON,
+/// which YAML contains.
 pub(crate) fn scalar(text: &str) -> String {
     let is_safe = |letter: char| letter.is_ascii_alphanumeric() || "/._@-".contains(letter);
     let first = text.starts_with(|letter: char| letter.is_ascii_alphabetic() || letter == '/');

@@ -21,19 +21,27 @@ pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
         Some(file) => Source::read(file),
         None => Source::find(&alerts::beside(options.config.as_deref())),
     };
-    let Ok(source) = found.map_err(|error| complain(error.as_ref())) else { return WRONG.into() };
-    let Some(config) = read(&serve::source(options)) else { return WRONG.into() };
+    let Ok(source) = found.map_err(|error| complain(error.as_ref())) else {
+        return WRONG.into();
+    };
+    let Some(config) = read(&serve::source(options)) else {
+        return WRONG.into();
+    };
     let url = flags.prometheus.as_ref().or(config.prometheus.as_ref());
     let remarks = runtime::block_on(async {
         match &flags.verb {
-            Some(AlertsVerb::Apply { folder, force }) => apply(&source, folder, *force, url, &config).await,
+            Some(AlertsVerb::Apply { folder, force }) => {
+                apply(&source, folder, *force, url, &config).await
+            }
             _ => {
                 print(&list::table(&source)?);
                 review::all(&source, url, &config).await
             }
         }
     });
-    let Ok(remarks) = remarks.map_err(|error| complain(error.as_ref())) else { return FAILED.into() };
+    let Ok(remarks) = remarks.map_err(|error| complain(error.as_ref())) else {
+        return FAILED.into();
+    };
     for Remark { verdict, text } in &remarks {
         let head = match verdict {
             Verdict::InForce => "in force",
@@ -43,7 +51,14 @@ pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
         };
         print(&format!("{head}: {text}\n"));
     }
-    if remarks.iter().any(|remark| remark.verdict == Verdict::NotInForce) { FAILED.into() } else { ExitCode::SUCCESS }
+    if remarks
+        .iter()
+        .any(|remark| remark.verdict == Verdict::NotInForce)
+    {
+        FAILED.into()
+    } else {
+        ExitCode::SUCCESS
+    }
 }
 
 async fn apply(
@@ -53,8 +68,12 @@ async fn apply(
     url: Option<&String>,
     config: &Config,
 ) -> Result<Vec<Remark>> {
-    let folder = &std::path::absolute(folder)?.components().collect::<std::path::PathBuf>();
-    let api = url.map(|url| prometheus::connect(url, config)).transpose()?;
+    let folder = &std::path::absolute(folder)?
+        .components()
+        .collect::<std::path::PathBuf>();
+    let api = url
+        .map(|url| prometheus::connect(url, config))
+        .transpose()?;
     let files = source.rule_files()?;
     print(&list::changes(source)?);
     print(&folder::write(folder, &files, force)?);

@@ -13,9 +13,19 @@ use crate::pages::login::CODE_PATH;
 
 /// Sends a request, and prints the answer.
 pub(super) fn post(options: &Options, path: &str, query: &[(&str, &str)]) -> ExitCode {
-    let Some(config) = read(&serve::source(options)) else { return WRONG.into() };
-    let path = format!("{path}?{}", Serializer::new(String::new()).extend_pairs(query).finish());
-    report(runtime::block_on(local::ask(options.web_config.as_deref(), &config, Method::POST, &path)))
+    let Some(config) = read(&serve::source(options)) else {
+        return WRONG.into();
+    };
+    let path = format!(
+        "{path}?{}",
+        Serializer::new(String::new()).extend_pairs(query).finish()
+    );
+    report(runtime::block_on(local::ask(
+        options.web_config.as_deref(),
+        &config,
+        Method::POST,
+        &path,
+    )))
 }
 
 /// `login`: prints a code for a browser.
@@ -25,5 +35,12 @@ pub(super) fn login(options: &Options) -> ExitCode {
 
 /// `close`: closes the unknown alerts that all of the words name, or lists all without words.
 pub(super) fn close(options: &Options, what: &[String], all: bool) -> ExitCode {
-    post(options, close::API_PATH, &[("what", &what.join(" ")), ("all", if all { "1" } else { "0" })])
+    post(
+        options,
+        close::API_PATH,
+        &[
+            ("what", &what.join(" ")),
+            ("all", if all { "1" } else { "0" }),
+        ],
+    )
 }

@@ -41,7 +41,8 @@ Files:
 
 Exit codes: 0 done, 1 something failed, 2 wrong flags or a bad configuration file.";
 
-/// Receives alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram, without losing one.
+/// Receives alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram,
+/// without losing one.
 #[derive(Debug, Parser)]
 #[command(name = "gjallarhorn-router", version = VERSION, after_help = EXAMPLES, max_term_width = 100)]
 pub struct Cli {
@@ -62,20 +63,28 @@ pub struct Options {
     /// `HOST:PORT` to listen on, instead of the file's `listen`; may be repeated
     #[arg(long = "web.listen-address", value_name = "ADDRESS", global = true)]
     pub listen: Vec<String>,
-    /// File with TLS certificate and users, as other exporters have it [default: /etc/gjallarhorn/web.yaml, if it exists]
+    /// File with TLS certificate and users, as other exporters have it [default:
+    /// /etc/gjallarhorn/web.yaml, if it exists]
     #[arg(long = "web.config.file", value_name = "FILE", global = true)]
     pub web_config: Option<PathBuf>,
     /// Directory of the journal, instead of the file's `state_dir`
     #[arg(long, value_name = "FOLDER", global = true)]
     pub state_dir: Option<PathBuf>,
-    /// Listen beyond this machine without a token or password: anyone who reaches the address can ring your phone
+    /// Listen beyond this machine without a token or password: anyone who reaches the address can
+    /// ring your phone
     #[arg(long, global = true)]
     pub allow_unauthenticated: bool,
-    /// Log this level and above: error, warn, info, debug or trace [default: info, warn unless serving]
+    /// Log this level and above: error, warn, info, debug or trace [default: info, warn unless
+    /// serving]
     #[arg(long = "log.level", value_name = "LEVEL", global = true)]
     pub log_level: Option<log::Level>,
     /// Format of the log: logfmt or json
-    #[arg(long = "log.format", value_name = "FORMAT", default_value = "logfmt", global = true)]
+    #[arg(
+        long = "log.format",
+        value_name = "FORMAT",
+        default_value = "logfmt",
+        global = true
+    )]
     pub log_format: log::Format,
 }
 
@@ -85,33 +94,41 @@ pub struct Options {
 pub enum Verb {
     /// Receive alerts and send them to the targets; this is also what runs without a command
     Serve,
-    /// Set up this machine to monitor the hosts that you name, and send a test alert. Without hosts, set up only the router
+    /// Set up this machine to monitor the hosts that you name, and send a test alert. Without
+    /// hosts, set up only the router
     ///
-    /// With hosts, it checks their exporters, offers to install Prometheus and Alertmanager, and configures them, the router and
-    /// Grafana. It shows each change before it makes it. Then a test alert goes from Prometheus to your phone.
+    /// With hosts, it checks their exporters, offers to install Prometheus and Alertmanager, and
+    /// configures them, the router and Grafana. It shows each change before it makes it. Then a
+    /// test alert goes from Prometheus to your phone.
     ///
-    /// Without hosts, it asks for each kind of target, writes /etc/gjallarhorn/router.yaml and the files with the secrets beside it,
-    /// restarts the service, and prints what Alertmanager needs.
+    /// Without hosts, it asks for each kind of target, writes /etc/gjallarhorn/router.yaml and the
+    /// files with the secrets beside it, restarts the service, and prints what Alertmanager needs.
     ///
-    /// Run it again to change something: what you wrote yourself is kept. A flag answers a question beforehand. Secrets are read
-    /// from files, because other users can see the flags of a program.
+    /// Run it again to change something: what you wrote yourself is kept. A flag answers a question
+    /// beforehand. Secrets are read from files, because other users can see the flags of a program.
     Setup(SetupOptions),
     /// Check the configuration, the state directory and every secret, and connect to every target
     ///
-    /// Nothing is sent. With the URLs of Prometheus and Alertmanager it also finds the usual mistakes there, prints the
-    /// lines that correct them, and asks the running router whether their Watchdog alert arrives. It may wait two minutes for
-    /// that. A step that it cannot verify is reported as "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the file is bad.
+    /// Nothing is sent. With the URLs of Prometheus and Alertmanager it also finds the usual
+    /// mistakes there, prints the lines that correct them, and asks the running router whether
+    /// their Watchdog alert arrives. It may wait two minutes for that. A step that it cannot verify
+    /// is reported as "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the
+    /// file is bad.
     Check(CheckOptions),
-    /// Show what happened to an alert: when it was received, what was decided, and each attempt to send it
+    /// Show what happened to an alert: when it was received, what was decided, and each attempt to
+    /// send it
     ///
-    /// Reads the journal, whether or not the router is running. What happened in the last 10 seconds may not be in it yet.
+    /// Reads the journal, whether or not the router is running. What happened in the last 10
+    /// seconds may not be in it yet.
     Explain {
-        /// Alertname, fingerprint, or the delivery id at the end of a message [default: what went wrong lately]
+        /// Alertname, fingerprint, or the delivery id at the end of a message [default: what went
+        /// wrong lately]
         what: Option<String>,
     },
     /// List the alerts of the last days: how long each fired, and what was sent when
     ///
-    /// Ends with the ten alerts that fired most often. Reads the journal, like explain. The page /history shows the same.
+    /// Ends with the ten alerts that fired most often. Reads the journal, like explain. The page
+    /// /history shows the same.
     History {
         /// How many days
         #[arg(long, default_value_t = 7, value_parser = clap::value_parser!(u16).range(1..))]
@@ -119,8 +136,8 @@ pub enum Verb {
     },
     /// Hold the messages about a host while you work on it
     ///
-    /// Alerts that end during the maintenance are not sent. The others follow in one message. Asks the router on this machine, with
-    /// the token of its configuration, so run it with sudo.
+    /// Alerts that end during the maintenance are not sent. The others follow in one message. Asks
+    /// the router on this machine, with the token of its configuration, so run it with sudo.
     Maintenance {
         /// The name of the host, as it appears in messages
         host: String,
@@ -129,10 +146,12 @@ pub enum Verb {
     },
     /// Close an unknown alert about a pool, backup or host that you removed on purpose
     ///
-    /// An alert is unknown while there is no data about its fault. The message of a closed alert says "removed", not "healthy". If the
-    /// fault is seen again, the alert fires again. Asks the router on this machine, so run it with sudo.
+    /// An alert is unknown while there is no data about its fault. The message of a closed alert
+    /// says "removed", not "healthy". If the fault is seen again, the alert fires again. Asks the
+    /// router on this machine, so run it with sudo.
     Close {
-        /// The id of the alert, or words that all match it: host, alertname, the value of a label [default: list the unknown alerts]
+        /// The id of the alert, or words that all match it: host, alertname, the value of a label
+        /// [default: list the unknown alerts]
         what: Vec<String>,
         /// Close all alerts that match the words, if there are several
         #[arg(long, requires = "what")]
@@ -140,8 +159,8 @@ pub enum Verb {
     },
     /// Print a code with which a browser logs in to the router's pages
     ///
-    /// With `login: true` in the configuration, the pages that mute alerts ask for it, once in each browser. Asks the router on this
-    /// machine, so run it with sudo.
+    /// With `login: true` in the configuration, the pages that mute alerts ask for it, once in each
+    /// browser. Asks the router on this machine, so run it with sudo.
     Login,
     /// Print what a phone, Discord or a mail reader would show of a webhook
     Render {
@@ -157,15 +176,18 @@ pub enum Verb {
     },
     /// Send one message of each severity, marked as a test: does your phone ring?
     ///
-    /// Exit code 0 if every target accepted every message, 1 if one did not or if there is no target.
+    /// Exit code 0 if every target accepted every message, 1 if one did not or if there is no
+    /// target.
     SendTest {
         /// Names of targets in the configuration [default: all]
         #[arg(value_name = "TARGET")]
         targets: Vec<String>,
     },
-    /// List all alerts with their thresholds, waiting times and severities, or apply your alert settings
+    /// List all alerts with their thresholds, waiting times and severities, or apply your alert
+    /// settings
     ///
-    /// The settings are in /etc/gjallarhorn/alerts.yaml. Exit code 1 if they are not in force, 2 if the file is bad.
+    /// The settings are in /etc/gjallarhorn/alerts.yaml. Exit code 1 if they are not in force, 2 if
+    /// the file is bad.
     Alerts(AlertsOptions),
     /// Write the alert rules for Prometheus to a directory
     Rules(Destination),
@@ -184,12 +206,15 @@ pub enum Verb {
     Man,
 }
 
-// `Verb` was released as an exhaustive enum, so newer verbs are here. A doc comment would replace the text of `--help`.
+// `Verb` was released as an exhaustive enum, so newer verbs are here. A doc comment would replace
+// the text of `--help`.
 #[derive(Clone, Debug, Subcommand)]
 pub(super) enum NewerVerb {
-    /// Show the hosts and their versions, the open alerts, and when alerts were last proven to arrive
+    /// Show the hosts and their versions, the open alerts, and when alerts were last proven to
+    /// arrive
     ///
-    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers, even while alerts are open.
+    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers,
+    /// even while alerts are open.
     #[command(display_order = 2)]
     Status {
         /// Print JSON
@@ -210,11 +235,12 @@ pub struct AlertsOptions {
     /// What to do instead of listing them.
     #[command(subcommand)]
     pub verb: Option<AlertsVerb>,
-    /// File with the alert settings [default: alerts.yaml beside the configuration file, if it exists]
+    /// File with the alert settings [default: alerts.yaml beside the configuration file, if it
+    /// exists]
     #[arg(long, value_name = "FILE", global = true)]
     pub settings: Option<PathBuf>,
-    /// Prometheus, such as http://127.0.0.1:9090: does it have these rules, and know the hosts, pools and backups that the settings
-    /// name? [default: the configuration's `prometheus`]
+    /// Prometheus, such as http://127.0.0.1:9090: does it have these rules, and know the hosts,
+    /// pools and backups that the settings name? [default: the configuration's `prometheus`]
     #[arg(long, value_name = "URL", global = true)]
     pub prometheus: Option<String>,
 }
@@ -243,11 +269,12 @@ pub struct CheckOptions {
     /// Check only the file, the state directory and the secrets; open no connection
     #[arg(long, conflicts_with_all = ["prometheus", "alertmanager"])]
     pub offline: bool,
-    /// Prometheus, such as http://127.0.0.1:9090: does it scrape every exporter once, and are the rules loaded? [default: the
-    /// configuration's `prometheus`]
+    /// Prometheus, such as http://127.0.0.1:9090: does it scrape every exporter once, and are the
+    /// rules loaded? [default: the configuration's `prometheus`]
     #[arg(long, value_name = "URL")]
     pub prometheus: Option<String>,
-    /// Alertmanager, such as http://127.0.0.1:9093: does it send every alert to this router, and only once?
+    /// Alertmanager, such as http://127.0.0.1:9093: does it send every alert to this router, and
+    /// only once?
     #[arg(long, value_name = "URL")]
     pub alertmanager: Option<String>,
 }
@@ -255,7 +282,8 @@ pub struct CheckOptions {
 /// Flags of `setup`.
 #[derive(Clone, Debug, Default, Args)]
 pub struct SetupOptions {
-    /// Hosts to add, each with a running exporter: NAME, NAME:PORT, or NAME=ADDRESS if the name does not resolve
+    /// Hosts to add, each with a running exporter: NAME, NAME:PORT, or NAME=ADDRESS if the name
+    /// does not resolve
     #[arg(value_name = "HOST", value_delimiter = ',')]
     pub hosts: Vec<String>,
     /// Stop monitoring this host; may be repeated
@@ -264,10 +292,12 @@ pub struct SetupOptions {
     /// Add the hosts although their exporters do not answer now, or only with TLS or a password
     #[arg(long, requires = "hosts")]
     pub skip_check: bool,
-    /// URL at which your phone reaches this router, for the buttons in a message [default: by this machine's address]
+    /// URL at which your phone reaches this router, for the buttons in a message [default: by this
+    /// machine's address]
     #[arg(long, value_name = "URL")]
     pub external_url: Option<String>,
-    /// A second machine that monitors the same hosts, and sends the alerts that this machine does not. Set up this machine first
+    /// A second machine that monitors the same hosts, and sends the alerts that this machine does
+    /// not. Set up this machine first
     #[arg(long, value_name = "HOST")]
     pub partner: Option<String>,
     /// This is the second machine, and --partner names the first
@@ -279,7 +309,8 @@ pub struct SetupOptions {
     /// Only report when the router on HOST stops answering; needs no Prometheus here
     #[arg(long, value_name = "HOST", conflicts_with_all = ["hosts", "remove", "partner"])]
     pub witness: Option<String>,
-    // These fields were released. They take the values of flags that the kinds declare, and `target_flags` gives them back.
+    // These fields were released. They take the values of flags that the kinds declare, and
+    // `target_flags` gives them back.
     /// The value of `--discord-webhook-url-file`.
     #[arg(from_global)]
     pub discord_webhook_url_file: Option<PathBuf>,
@@ -304,7 +335,8 @@ pub struct SetupOptions {
     /// The flags of each kind of target.
     #[command(flatten)]
     pub targets: TargetFlags,
-    /// File with the URL of a heartbeat service. The router requests it every minute, and the service alerts you when the requests stop
+    /// File with the URL of a heartbeat service. The router requests it every minute, and the
+    /// service alerts you when the requests stop
     #[arg(long, value_name = "FILE")]
     pub heartbeat_url_file: Option<PathBuf>,
     /// Ask nothing: set up what the flags say
@@ -322,13 +354,22 @@ impl SetupOptions {
     /// The flags of each kind of target, also those that have a field of their own.
     pub(super) fn target_flags(&self) -> TargetFlags {
         let mut flags = self.targets.clone();
-        flags.discord.discord_webhook_url_file.clone_from(&self.discord_webhook_url_file);
+        flags
+            .discord
+            .discord_webhook_url_file
+            .clone_from(&self.discord_webhook_url_file);
         flags.mail.mail_server.clone_from(&self.mail_server);
         flags.mail.mail_to.clone_from(&self.mail_to);
         flags.mail.mail_from.clone_from(&self.mail_from);
         flags.mail.mail_username.clone_from(&self.mail_username);
-        flags.mail.mail_password_file.clone_from(&self.mail_password_file);
-        flags.ntfy.ntfy_topic_url_file.clone_from(&self.ntfy_topic_url_file);
+        flags
+            .mail
+            .mail_password_file
+            .clone_from(&self.mail_password_file);
+        flags
+            .ntfy
+            .ntfy_topic_url_file
+            .clone_from(&self.ntfy_topic_url_file);
         flags
     }
 }

@@ -15,7 +15,9 @@ const MOST: usize = 200;
 /// Prints the alerts of the last `days` days.
 #[must_use]
 pub fn run(options: &Options, days: u16) -> ExitCode {
-    let Some(config) = read(&serve::source(options)) else { return WRONG.into() };
+    let Some(config) = read(&serve::source(options)) else {
+        return WRONG.into();
+    };
     let now = i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX);
     let since = now - i64::from(days) * DAY_MS;
     let found = episodes(&config.state_dir, i64::MAX, MOST)

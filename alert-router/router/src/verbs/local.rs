@@ -14,40 +14,72 @@ use crate::pages::access::{LOCAL_HEADER, local_proof};
 use crate::pages::signed::Key;
 use crate::secrets::Credentials;
 
-/// The URL of the router on this machine, and a client for it. With TLS, the client accepts only the certificate that the router uses.
+/// The URL of the router on this machine, and a client for it. With TLS, the client accepts only
+/// the certificate that the router uses.
 ///
 /// # Errors
 /// The file with the certificate cannot be read.
 pub fn connect(web_config: Option<&Path>, config: &Config) -> Result<(Client, String)> {
-    let certificate = WebConfig::find(web_config)?.and_then(|file| file.certificate().map(<[u8]>::to_vec));
-    let scheme = if certificate.is_some() { "https" } else { "http" };
-    let settings =
-        Settings { plain_loopback: true, plain_anywhere: true, only_certificate: certificate, ..Settings::default() };
-    Ok((Client::new(settings)?, format!("{scheme}://{}", address(config))))
+    let certificate =
+        WebConfig::find(web_config)?.and_then(|file| file.certificate().map(<[u8]>::to_vec));
+    let scheme = if certificate.is_some() {
+        "https"
+    } else {
+        "http"
+    };
+    let settings = Settings {
+        plain_loopback: true,
+        plain_anywhere: true,
+        only_certificate: certificate,
+        ..Settings::default()
+    };
+    Ok((
+        Client::new(settings)?,
+        format!("{scheme}://{}", address(config)),
+    ))
 }
 
-/// Sends a request to the running router, with the token of the configuration, and returns the answer.
+/// Sends a request to the running router, with the token of the configuration, and returns the
+/// answer.
 ///
 /// # Errors
 /// The token cannot be read, the router does not answer, or it refuses the request.
-pub async fn ask(web_config: Option<&Path>, config: &Config, method: Method, path: &str) -> Result<String> {
+pub async fn ask(
+    web_config: Option<&Path>,
+    config: &Config,
+    method: Method,
+    path: &str,
+) -> Result<String> {
     let endpoint = &config.endpoint;
     let password = endpoint.basic_auth.iter().map(|basic| &basic.password_file);
-    let credentials = Credentials::read(&endpoint.bearer_token_files.iter().chain(password).collect::<Vec<_>>(), &[])?;
+    let credentials = Credentials::read(
+        &endpoint
+            .bearer_token_files
+            .iter()
+            .chain(password)
+            .collect::<Vec<_>>(),
+        &[],
+    )?;
     let (client, url) = connect(web_config, config)?;
-    let mut request = Request::new(method, &format!("{url}{path}")).context("this cannot be sent to the router")?;
+    let mut request = Request::new(method, &format!("{url}{path}"))
+        .context("this cannot be sent to the router")?;
     if let Some(authorization) = Authentication::new(endpoint, credentials.secrets).header() {
         request = request.header("authorization", &authorization)?;
     }
     if let Some(key) = Key::read(&config.state_dir) {
         request = request.header(LOCAL_HEADER, &local_proof(&key))?;
     }
-    let response = client.send(request).await.context("the router does not answer; is it running?")?;
+    let response = client
+        .send(request)
+        .await
+        .context("the router does not answer; is it running?")?;
     let answer = String::from_utf8_lossy(&response.body).into_owned();
     match response.status {
         200 => Ok(answer),
         401 if endpoint.bearer_token_files.is_empty() && endpoint.basic_auth.is_none() => {
-            bail!("the running router refuses this; run it with sudo, and with the router's configuration")
+            bail!(
+                "the running router refuses this; run it with sudo, and with the router's configuration"
+            )
         }
         401 => bail!("the running router refuses the token of this configuration; restart it"),
         404 => bail!("the running router is older than this program; restart it"),
@@ -67,8 +99,15 @@ pub async fn senders(web_config: Option<&Path>, config: &Config) -> Result<Repor
 /// The address and port at which the router can be reached on this machine.
 #[must_use]
 pub fn address(config: &Config) -> String {
-    let address = config.listen.first().map_or("127.0.0.1:19193", String::as_str);
+    let address = config
+        .listen
+        .first()
+        .map_or("127.0.0.1:19193", String::as_str);
     let (host, port) = address.rsplit_once(':').unwrap_or((address, "19193"));
-    let host = if matches!(host, "" | "0.0.0.0" | "[::]") { "127.0.0.1" } else { host };
+    let host = if matches!(host, "" | "0.0.0.0" | "[::]") {
+        "127.0.0.1"
+    } else {
+        host
+    };
     format!("{host}:{port}")
 }

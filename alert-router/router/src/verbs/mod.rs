@@ -40,15 +40,23 @@ pub fn run_matches(matches: &clap::ArgMatches) -> Result<ExitCode, clap::Error> 
     let Ok(NewerVerb::Status { json }) = NewerVerb::from_arg_matches(matches) else {
         return Cli::from_arg_matches(matches).map(run);
     };
-    Ok(status::run(&Options { allow_unauthenticated: true, ..Options::from_arg_matches(matches)? }, json))
+    Ok(status::run(
+        &Options {
+            allow_unauthenticated: true,
+            ..Options::from_arg_matches(matches)?
+        },
+        json,
+    ))
 }
 
 /// Does what was asked.
 #[must_use]
 pub fn run(mut cli: Cli) -> ExitCode {
     let verb = cli.verb.take().unwrap_or(Verb::Serve);
-    // Only these are about who may connect. The others also work beside a router that was started with this flag.
-    cli.options.allow_unauthenticated |= !matches!(verb, Verb::Serve | Verb::Check(_) | Verb::Setup(_));
+    // Only these are about who may connect. The others also work beside a router that was started
+    // with this flag.
+    cli.options.allow_unauthenticated |=
+        !matches!(verb, Verb::Serve | Verb::Check(_) | Verb::Setup(_));
     match verb {
         Verb::Serve => serve::run(&cli.options),
         Verb::Setup(flags) => setup::run(&cli.options, &flags),
@@ -58,13 +66,19 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Maintenance { host, time } => maintenance::run(&cli.options, &host, &time),
         Verb::Close { what, all } => ask::close(&cli.options, &what, all),
         Verb::Login => ask::login(&cli.options),
-        Verb::Render { fixture, target, source } => render::run(&fixture, target, &source),
+        Verb::Render {
+            fixture,
+            target,
+            source,
+        } => render::run(&fixture, target, &source),
         Verb::SendTest { targets } => send_test::run(&cli.options, &targets),
         Verb::Alerts(flags) => alerts::run(&cli.options, &flags),
         Verb::Rules(to) => report(to.write_rules()),
         Verb::Dashboards(to) => report(to.write_dashboards()),
         Verb::Completions { shell } => completions(shell),
-        Verb::Schema => report(Ok(gjallarhorn_service::config::schema::<File>("gjallarhorn-router"))),
+        Verb::Schema => report(Ok(gjallarhorn_service::config::schema::<File>(
+            "gjallarhorn-router",
+        ))),
         Verb::Man => man_page(),
     }
 }
@@ -74,7 +88,11 @@ fn report(outcome: anyhow::Result<String>) -> ExitCode {
         Ok(text) => print(text),
         Err(error) => complain(error.as_ref()),
     }
-    if outcome.is_ok() { ExitCode::SUCCESS } else { FAILED.into() }
+    if outcome.is_ok() {
+        ExitCode::SUCCESS
+    } else {
+        FAILED.into()
+    }
 }
 
 /// Reads the configuration. `None` if it is invalid, after printing why.

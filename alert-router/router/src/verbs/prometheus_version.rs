@@ -2,7 +2,8 @@
 
 use serde::Deserialize;
 
-/// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file that uses it.
+/// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file
+/// that uses it.
 const OLDEST_MINOR: u32 = 38;
 /// A path of the API that came with the same release.
 pub(super) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
@@ -35,15 +36,23 @@ impl BuildInfo {
     }
 }
 
-/// What to tell a person about a version such as `2.31.2+ds1-1ubuntu1`; `None` if it is new enough, or is not one of Prometheus 2.
+/// What to tell a person about a version such as `2.31.2+ds1-1ubuntu1`; `None` if it is new enough,
+/// or is not one of Prometheus 2.
 pub(super) fn too_old(version: &str) -> Option<String> {
-    let minor: u32 = version.strip_prefix("2.")?.split('.').next()?.parse().ok()?;
+    let minor: u32 = version
+        .strip_prefix("2.")?
+        .split('.')
+        .next()?
+        .parse()
+        .ok()?;
     (minor < OLDEST_MINOR).then(|| advice(&format!("Prometheus 2.{minor}")))
 }
 
 /// The same by the error of a request for [`FORMAT_QUERY`].
 pub(super) fn too_old_by(error: &anyhow::Error) -> Option<String> {
-    let is_unknown_path = ["status 404", "status 405"].iter().any(|status| error.to_string().contains(status));
+    let is_unknown_path = ["status 404", "status 405"]
+        .iter()
+        .any(|status| error.to_string().contains(status));
     is_unknown_path.then(|| advice("This Prometheus"))
 }
 
@@ -61,7 +70,10 @@ mod tests {
     #[test]
     fn only_a_known_old_version_is_refused() {
         for old in ["2.31.2+ds1-1ubuntu1", "2.37.9", "2.7.1"] {
-            assert!(too_old(old).is_some_and(|text| text.contains("need 2.38")), "{old}");
+            assert!(
+                too_old(old).is_some_and(|text| text.contains("need 2.38")),
+                "{old}"
+            );
         }
         for other in ["2.38.0", "2.42.0+ds", "3.0.0-rc.1", "0.37.2", "", "(none)"] {
             assert_eq!(too_old(other), None);

@@ -1,4 +1,5 @@
-//! Where Alertmanager reaches this router, and the lines that tell it so. `setup` and `check` print them.
+//! Where Alertmanager reaches this router, and the lines that tell it so. `setup` and `check` print
+//! them.
 
 use std::net::{Ipv4Addr, UdpSocket};
 
@@ -39,7 +40,8 @@ pub(super) fn url(config: &Config) -> String {
     }
 }
 
-/// This machine's address in its network: the one from which it would reach the internet. Nothing is sent.
+/// This machine's address in its network: the one from which it would reach the internet. Nothing
+/// is sent.
 fn outgoing_address() -> Option<String> {
     let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
     // An address for documentation (RFC 5737).

@@ -34,14 +34,22 @@ fn read(fixture: &Path) -> Result<Vec<u8>> {
         return Ok(bounded::read(fixture, limit)?);
     }
     let mut body = Vec::new();
-    std::io::stdin().take(limit as u64 + 1).read_to_end(&mut body).context("read standard input")?;
+    std::io::stdin()
+        .take(limit as u64 + 1)
+        .read_to_end(&mut body)
+        .context("read standard input")?;
     Ok(body)
 }
 
 fn shown(body: &[u8], target: Medium, source: &str) -> Result<String> {
     let webhook = parse(body, &Limits::default()).context("read the webhook")?;
     let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
-    let Some(Preview { line, discord, mail }) = preview(&webhook, source, now) else {
+    let Some(Preview {
+        line,
+        discord,
+        mail,
+    }) = preview(&webhook, source, now)
+    else {
         bail!("this webhook causes no message: it has no alert, or only the Watchdog");
     };
     Ok(match target {

@@ -1,4 +1,5 @@
-//! `send-test`: one message of each severity to each target, so that a person can hear whether it rings.
+//! `send-test`: one message of each severity to each target, so that a person can hear whether it
+//! rings.
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -30,7 +31,9 @@ are active on a desktop.
 #[must_use]
 pub fn run(options: &Options, targets: &[String]) -> ExitCode {
     let source = serve::source(options);
-    let Some(config) = read(&source) else { return WRONG.into() };
+    let Some(config) = read(&source) else {
+        return WRONG.into();
+    };
     if config.remote_targets().next().is_none() {
         print(&no_target(source.file().as_deref()));
         return FAILED.into();
@@ -39,7 +42,8 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
         Ok(0) => {
             print(QUESTION);
             let has_reactions = source.read_all().is_ok_and(|(_, newer)| newer.reactions);
-            if has_reactions && let Err(error) = runtime::block_on(try_reactions(&config, targets)) {
+            if has_reactions && let Err(error) = runtime::block_on(try_reactions(&config, targets))
+            {
                 complain(error.as_ref());
                 return FAILED.into();
             }
@@ -56,13 +60,27 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
     }
 }
 
-/// Lets a person react to a message in each of the `wanted` Discord targets, or in all, and says whether that was seen.
+/// Lets a person react to a message in each of the `wanted` Discord targets, or in all, and says
+/// whether that was seen.
 async fn try_reactions(config: &Config, wanted: &[String]) -> Result<()> {
     let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
-    for (name, discord) in config.discord.iter().filter(|(name, _)| wanted.is_empty() || wanted.contains(name)) {
-        print(&format!("\n{name}: react to the newest message with 👀 or 🔕 within a minute\n"));
-        match discord.try_reaction(&credentials).await.with_context(|| format!("{name}: reactions do not work"))? {
-            Some(reaction) => print(&format!("{name}: your {} was seen, reactions work\n", reaction.emoji())),
+    for (name, discord) in config
+        .discord
+        .iter()
+        .filter(|(name, _)| wanted.is_empty() || wanted.contains(name))
+    {
+        print(&format!(
+            "\n{name}: react to the newest message with 👀 or 🔕 within a minute\n"
+        ));
+        match discord
+            .try_reaction(&credentials)
+            .await
+            .with_context(|| format!("{name}: reactions do not work"))?
+        {
+            Some(reaction) => print(&format!(
+                "{name}: your {} was seen, reactions work\n",
+                reaction.emoji()
+            )),
             None => print(&format!(
                 "{name}: no reaction was seen. If you did react, they do not work here: set `reactions: false`\n"
             )),
@@ -82,23 +100,34 @@ fn no_target(file: Option<&Path>) -> String {
     )
 }
 
-/// Sends a message of each severity to the `wanted` targets, or to all. Returns how many were not delivered.
+/// Sends a message of each severity to the `wanted` targets, or to all. Returns how many were not
+/// delivered.
 ///
 /// # Errors
 /// A secret cannot be read, or there is no such target.
 pub async fn send(config: &Config, wanted: &[String]) -> Result<usize> {
     let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
     let known: Vec<_> = config.remote_targets().collect();
-    if let Some(unknown) = wanted.iter().find(|name| !known.iter().any(|(known, _)| *known == name.as_str())) {
+    if let Some(unknown) = wanted
+        .iter()
+        .find(|name| !known.iter().any(|(known, _)| *known == name.as_str()))
+    {
         let known: Vec<_> = known.into_iter().map(|(name, _)| name).collect();
-        bail!("no target outside the router is called {unknown}; there are: {}", known.join(", "));
+        bail!(
+            "no target outside the router is called {unknown}; there are: {}",
+            known.join(", ")
+        );
     }
     let mut failed = 0;
     for severity in [Severity::Info, Severity::Warning, Severity::Critical] {
         let test = test(severity)?;
         for (name, section) in &known {
             if wanted.is_empty() || wanted.iter().any(|wanted| wanted == name) {
-                failed += say(name, severity, section.send_test(name, &test, &credentials).await);
+                failed += say(
+                    name,
+                    severity,
+                    section.send_test(name, &test, &credentials).await,
+                );
             }
         }
         if severity != Severity::Critical {
@@ -112,7 +141,10 @@ fn say(name: &str, severity: Severity, sent: Result<()>) -> usize {
     match sent {
         Ok(()) => print(&format!("{name}: {} test sent\n", severity.as_str())),
         Err(error) => {
-            print(&format!("{name}: {} test not delivered: {error:#}\n", severity.as_str()));
+            print(&format!(
+                "{name}: {} test not delivered: {error:#}\n",
+                severity.as_str()
+            ));
             return 1;
         }
     }
@@ -123,7 +155,10 @@ fn say(name: &str, severity: Severity, sent: Result<()>) -> usize {
 fn test(severity: Severity) -> Result<TestMessage> {
     let word = severity.as_str();
     let summary = format!("test alert ({word}) from gjallarhorn-router. Nothing is wrong");
-    let labels = Labels::from([("alertname".into(), "GjallarhornTest".into()), ("severity".into(), word.into())]);
+    let labels = Labels::from([
+        ("alertname".into(), "GjallarhornTest".into()),
+        ("severity".into(), word.into()),
+    ]);
     let action = "Nothing. Ask yourself whether it rang.";
     let began = "2026-01-01T00:00:00Z";
     let body = json!({

@@ -16,7 +16,10 @@ use crate::serve::{self, Prepared};
 /// Serves until the process is told to stop.
 #[must_use]
 pub fn run(options: &Options) -> ExitCode {
-    log::init(options.log_level.unwrap_or(log::Level::INFO), options.log_format);
+    log::init(
+        options.log_level.unwrap_or(log::Level::INFO),
+        options.log_format,
+    );
     let source = source(options);
     let config = match source.read() {
         Ok(config) => config,
@@ -25,8 +28,13 @@ pub fn run(options: &Options) -> ExitCode {
             return WRONG.into();
         }
     };
-    source.warnings().iter().for_each(|warning| tracing::warn!("{warning}"));
-    match prepare(options, config, source).and_then(|prepared| runtime::block_on(serve::run(prepared))) {
+    source
+        .warnings()
+        .iter()
+        .for_each(|warning| tracing::warn!("{warning}"));
+    match prepare(options, config, source)
+        .and_then(|prepared| runtime::block_on(serve::run(prepared)))
+    {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             complain(error.as_ref());
@@ -40,7 +48,10 @@ pub fn run(options: &Options) -> ExitCode {
 pub fn source(options: &Options) -> Source {
     Source {
         path: options.config.clone(),
-        overrides: Overrides { listen: options.listen.clone(), state_dir: options.state_dir.clone() },
+        overrides: Overrides {
+            listen: options.listen.clone(),
+            state_dir: options.state_dir.clone(),
+        },
         allow_unauthenticated: options.allow_unauthenticated,
     }
 }
@@ -48,11 +59,18 @@ pub fn source(options: &Options) -> Source {
 fn prepare(options: &Options, config: Config, source: Source) -> Result<Prepared> {
     let web_config = WebConfig::find(options.web_config.as_deref())?;
     let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
-    // This is not fatal: without the directory alerts are delivered from memory, and the journal reports the error.
+    // This is not fatal: without the directory alerts are delivered from memory, and the journal
+    // reports the error.
     let _ = std::fs::create_dir_all(&config.state_dir);
     let listeners = match Listeners::from_systemd()? {
         Some(listeners) => listeners,
         None => Listeners::bind(&config.listen)?,
     };
-    Ok(Prepared { config, credentials, listeners, web_config, source })
+    Ok(Prepared {
+        config,
+        credentials,
+        listeners,
+        web_config,
+        source,
+    })
 }

@@ -13,12 +13,23 @@ use crate::pages::ago;
 use crate::pages::overview::{Overview, PATH, State};
 
 pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
-    let Some(config) = read(&serve::source(options)) else { return WRONG.into() };
+    let Some(config) = read(&serve::source(options)) else {
+        return WRONG.into();
+    };
     let shown = |body: String| -> Result<String> {
-        let overview = serde_json::from_str(&body).context("another program answers at the router's address")?;
+        let overview = serde_json::from_str(&body)
+            .context("another program answers at the router's address")?;
         Ok(if is_json { body } else { text(&overview) })
     };
-    report(runtime::block_on(local::ask(options.web_config.as_deref(), &config, Method::GET, PATH)).and_then(shown))
+    report(
+        runtime::block_on(local::ask(
+            options.web_config.as_deref(),
+            &config,
+            Method::GET,
+            PATH,
+        ))
+        .and_then(shown),
+    )
 }
 
 fn text(overview: &Overview) -> String {
@@ -28,27 +39,59 @@ fn text(overview: &Overview) -> String {
         State::Faulty => "Something is wrong.",
         State::Unknown => "No fault is seen, but not everything is known.",
     };
-    let open = overview
-        .open
+    let open = overview.open.iter().map(|open| {
+        format!(
+            "{} ({}{})",
+            open.line,
+            age(open.age_seconds),
+            if open.muted { ", muted" } else { "" }
+        )
+    });
+    let width = overview
+        .hosts
         .iter()
-        .map(|open| format!("{} ({}{})", open.line, age(open.age_seconds), if open.muted { ", muted" } else { "" }));
-    let width = overview.hosts.iter().map(|host| host.name.chars().count()).max().unwrap_or(0);
+        .map(|host| host.name.chars().count())
+        .max()
+        .unwrap_or(0);
     let hosts = overview.hosts.iter().map(|host| {
-        let (state, version) = (if host.up { "up" } else { "no answer" }, host.version.as_deref().unwrap_or_default());
-        format!("{:width$}  {state}  {version}  {}", host.name, host.roles.join(", "))
+        let (state, version) = (
+            if host.up { "up" } else { "no answer" },
+            host.version.as_deref().unwrap_or_default(),
+        );
+        format!(
+            "{:width$}  {state}  {version}  {}",
+            host.name,
+            host.roles.join(", ")
+        )
     });
     let chain = match overview.watchdog_age_seconds {
         Some(seconds) => {
-            format!("The path from Prometheus was last proven {} ago, by the Watchdog alert.", age(seconds))
+            format!(
+                "The path from Prometheus was last proven {} ago, by the Watchdog alert.",
+                age(seconds)
+            )
         }
         None => "The path from Prometheus was not proven since the router started.".to_owned(),
     };
-    let router = section(&format!("Router {}", overview.version), [chain].into_iter().chain(overview.problems.clone()));
-    format!("{title}\n{}{}{router}", section("Open", open), section("Hosts", hosts))
+    let router = section(
+        &format!("Router {}", overview.version),
+        [chain].into_iter().chain(overview.problems.clone()),
+    );
+    format!(
+        "{title}\n{}{}{router}",
+        section("Open", open),
+        section("Hosts", hosts)
+    )
 }
 
 /// Nothing without lines. Labels must not control the terminal.
 fn section(title: &str, lines: impl Iterator<Item = String>) -> String {
-    let lines: String = lines.map(|line| format!("  {}\n", line.replace(char::is_control, " ").trim_end())).collect();
-    if lines.is_empty() { lines } else { format!("\n{title}\n{lines}") }
+    let lines: String = lines
+        .map(|line| format!("  {}\n", line.replace(char::is_control, " ").trim_end()))
+        .collect();
+    if lines.is_empty() {
+        lines
+    } else {
+        format!("\n{title}\n{lines}")
+    }
 }

@@ -9,9 +9,13 @@ use crate::names::{is_this_machine, short, without_port};
 
 /// The names that the services of the three servers usually have, Debian's first.
 pub(super) const PROMETHEUS_UNITS: &[&str] = &["prometheus.service"];
-pub(super) const ALERTMANAGER_UNITS: &[&str] = &["prometheus-alertmanager.service", "alertmanager.service"];
-pub(super) const NODE_EXPORTER_UNITS: &[&str] =
-    &["prometheus-node-exporter.service", "node_exporter.service", "node-exporter.service"];
+pub(super) const ALERTMANAGER_UNITS: &[&str] =
+    &["prometheus-alertmanager.service", "alertmanager.service"];
+pub(super) const NODE_EXPORTER_UNITS: &[&str] = &[
+    "prometheus-node-exporter.service",
+    "node_exporter.service",
+    "node-exporter.service",
+];
 
 /// A service that is installed.
 #[derive(Clone, Copy, Debug)]
@@ -26,20 +30,35 @@ impl Unit {
     pub(super) fn find(names: &[&'static str]) -> Option<Unit> {
         let show = |name: &&'static str| {
             let text = systemctl(&["show", "--property=LoadState,MainPID", name]).ok()?;
-            let pid = text.lines().find_map(|line| line.strip_prefix("MainPID=")?.parse().ok()).filter(|pid| *pid > 0);
-            text.contains("LoadState=loaded").then_some(Unit { name, pid })
+            let pid = text
+                .lines()
+                .find_map(|line| line.strip_prefix("MainPID=")?.parse().ok())
+                .filter(|pid| *pid > 0);
+            text.contains("LoadState=loaded")
+                .then_some(Unit { name, pid })
         };
-        names.iter().filter_map(show).min_by_key(|unit| unit.pid.is_none())
+        names
+            .iter()
+            .filter_map(show)
+            .min_by_key(|unit| unit.pid.is_none())
     }
 
     /// The value of one of its properties in systemd.
     pub(super) fn property(self, name: &str) -> Option<String> {
-        Some(systemctl(&["show", "--value", "--property", name, self.name]).ok()?.trim().to_owned())
+        Some(
+            systemctl(&["show", "--value", "--property", name, self.name])
+                .ok()?
+                .trim()
+                .to_owned(),
+        )
     }
 
     /// Whether systemd does not start it at boot.
     pub(super) fn is_disabled(self) -> bool {
-        matches!(self.property("UnitFileState").as_deref(), Some("disabled" | "enabled-runtime"))
+        matches!(
+            self.property("UnitFileState").as_deref(),
+            Some("disabled" | "enabled-runtime")
+        )
     }
 
     /// The folder of its main process in `/proc`.
@@ -61,10 +80,13 @@ pub(super) struct CommandLine(pub(super) Vec<String>);
 impl CommandLine {
     /// The values of `--flag=VALUE` and `--flag VALUE`.
     pub(super) fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        self.0.iter().enumerate().filter_map(move |(at, word)| match word.strip_prefix(name)? {
-            "" => self.0.get(at + 1).map(String::as_str),
-            rest => rest.strip_prefix('='),
-        })
+        self.0
+            .iter()
+            .enumerate()
+            .filter_map(move |(at, word)| match word.strip_prefix(name)? {
+                "" => self.0.get(at + 1).map(String::as_str),
+                rest => rest.strip_prefix('='),
+            })
     }
 
     /// The first of them.
@@ -75,12 +97,19 @@ impl CommandLine {
     /// Whether the API of this server can be reached from its own machine only.
     pub(super) fn is_on_loopback(&self) -> bool {
         let mut addresses = self.values("--web.listen-address").peekable();
-        addresses.peek().is_some() && addresses.all(|address| is_this_machine(without_port(address)))
+        addresses.peek().is_some()
+            && addresses.all(|address| is_this_machine(without_port(address)))
     }
 }
 
 /// The name of this machine, without its domain.
 pub(super) fn hostname() -> String {
-    let name = nix::unistd::gethostname().ok().and_then(|name| name.into_string().ok()).unwrap_or_default();
-    Some(short(&name)).filter(|name| !name.is_empty()).unwrap_or("localhost").to_owned()
+    let name = nix::unistd::gethostname()
+        .ok()
+        .and_then(|name| name.into_string().ok())
+        .unwrap_or_default();
+    Some(short(&name))
+        .filter(|name| !name.is_empty())
+        .unwrap_or("localhost")
+        .to_owned()
 }

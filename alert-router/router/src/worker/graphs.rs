@@ -55,11 +55,16 @@ impl Waiting {
         self.0.is_empty()
     }
 
-    /// Takes a graph that is ready and for which the target has room, and forgets those that will never be.
+    /// Takes a graph that is ready and for which the target has room, and forgets those that will
+    /// never be.
     pub(super) fn take(&mut self, has_room: impl Fn(&Posted) -> bool) -> Option<(Posted, Bytes)> {
         let may_come = |graph: &Graph| graph.has_changed().is_ok() || graph.borrow().is_some();
-        self.0.retain(|(_, graph, since)| since.elapsed() < MAX_AGE && may_come(graph));
-        let at = self.0.iter().position(|(message, graph, _)| graph.borrow().is_some() && has_room(message))?;
+        self.0
+            .retain(|(_, graph, since)| since.elapsed() < MAX_AGE && may_come(graph));
+        let at = self
+            .0
+            .iter()
+            .position(|(message, graph, _)| graph.borrow().is_some() && has_room(message))?;
         let (message, graph, _) = self.0.remove(at)?;
         let png = graph.borrow().clone()?;
         Some((message, png))

@@ -13,22 +13,45 @@ fn send(router: &Router, name: &str, severity: &str, pool: &str, status: &str, m
         "annotations": {"summary": format!("odin: pool {pool} has {name}"), "runbook_url": format!("/runbooks/{name}")},
     });
     let webhook = json!({"groupKey": format!("{name}{pool}"), "groupLabels": alert["labels"], "status": status, "alerts": [alert]});
-    assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &webhook.to_string()).0, 200);
+    assert_eq!(
+        router
+            .ask_with("POST", "/v1/alertmanager", TOKEN, &webhook.to_string())
+            .0,
+        200
+    );
 }
 
 /// The paths of the pages of alerts that a page links to.
 fn links(router: &Router, path: &str) -> Vec<String> {
-    between(&router.ask("GET", path, "").1, "href=\"/alert/", &['"', '#'])
-        .iter()
-        .map(|rest| format!("/alert/{rest}"))
-        .collect()
+    between(
+        &router.ask("GET", path, "").1,
+        "href=\"/alert/",
+        &['"', '#'],
+    )
+    .iter()
+    .map(|rest| format!("/alert/{rest}"))
+    .collect()
 }
 
 #[test]
 fn every_list_leads_to_the_page_with_cause_consequences_and_filled_commands() {
     let router = Router::with_token("");
-    send(&router, "ZfsPoolSuspended", "critical", "my pool", "firing", 10);
-    send(&router, "ZfsDataErrors", "critical", "my pool", "firing", 10);
+    send(
+        &router,
+        "ZfsPoolSuspended",
+        "critical",
+        "my pool",
+        "firing",
+        10,
+    );
+    send(
+        &router,
+        "ZfsDataErrors",
+        "critical",
+        "my pool",
+        "firing",
+        10,
+    );
     router.until("/history", "has ZfsDataErrors");
     for list in ["/", "/wall", "/history?q=suspended"] {
         let page = router.ask("GET", &links(&router, list)[0], "").1;
@@ -42,7 +65,12 @@ fn every_list_leads_to_the_page_with_cause_consequences_and_filled_commands() {
     }
     let cause = &links(&router, "/")[0];
     let consequence = &links(&router, cause)[0];
-    assert!(router.ask("GET", consequence, "").1.contains("Look at its cause first"));
+    assert!(
+        router
+            .ask("GET", consequence, "")
+            .1
+            .contains("Look at its cause first")
+    );
     assert_eq!(links(&router, consequence), std::slice::from_ref(cause));
     for path in ["/alert", "/alert/0/1", "/alert/%22/1", &format!("{cause}0")] {
         assert_eq!(router.ask("GET", path, "").0, 404, "{path}");
@@ -52,13 +80,27 @@ fn every_list_leads_to_the_page_with_cause_consequences_and_filled_commands() {
 #[test]
 fn a_person_can_be_on_an_alert_of_the_router_itself_but_cannot_silence_it() {
     let router = Router::with_token("");
-    assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, "no webhook").0, 200);
+    assert_eq!(
+        router
+            .ask_with("POST", "/v1/alertmanager", TOKEN, "no webhook")
+            .0,
+        200
+    );
     router.until("/", "cannot be read");
     let path = &links(&router, "/")[0];
     let page = router.ask("GET", path, "").1;
-    assert!(page.contains("value=\"ack\"") && !page.contains("To silence"), "{page}");
+    assert!(
+        page.contains("value=\"ack\"") && !page.contains("To silence"),
+        "{page}"
+    );
     let seen = between(&page, "name=\"seen\" value=\"", &['"']).concat();
-    let press = |button: &str| router.ask("POST", path, &format!("{}&seen={seen}&do={button}", form(&page)));
+    let press = |button: &str| {
+        router.ask(
+            "POST",
+            path,
+            &format!("{}&seen={seen}&do={button}", form(&page)),
+        )
+    };
     assert!(press("1w").1.contains("cannot be silenced"));
     assert!(press("ack").0 == 303 && router.ask("GET", "/", "").1.contains("somebody is on it"));
 }
@@ -69,21 +111,37 @@ fn only_a_browser_that_has_logged_in_is_on_it_and_can_take_that_back() {
     send(&router, "ZfsPoolDegraded", "critical", "tank", "firing", 10);
     let path = &links(&router, "/")[0];
     let page = router.ask("GET", path, "").1;
-    assert!(page.contains("Log in to silence") && !page.contains("<button"), "{page}");
+    assert!(
+        page.contains("Log in to silence") && !page.contains("<button"),
+        "{page}"
+    );
     let (cookie, _) = log_in(&router, &format!("/login{path}"));
     let page = router.ask_with("GET", path, &cookie, "").2;
-    let seen = format!("seen={}", between(&page, "name=\"seen\" value=\"", &['"']).concat());
+    let seen = format!(
+        "seen={}",
+        between(&page, "name=\"seen\" value=\"", &['"']).concat()
+    );
     let body = |button: &str| format!("{}&{seen}&do={button}", form(&page));
     let is_on_it = || router.ask("GET", "/", "").1.contains("somebody is on it");
     let forged = format!("{}/99999999999/00", path.replace("/alert/", "/act/open/"));
-    for (path, headers, body) in
-        [(path, "", body("ack")), (path, &cookie, format!("{seen}&do=ack")), (&forged, "", body("ack"))]
-    {
-        assert!(router.ask_with("POST", path, headers, &body).0 == 403 && !is_on_it(), "{path} {headers} {body}");
+    for (path, headers, body) in [
+        (path, "", body("ack")),
+        (path, &cookie, format!("{seen}&do=ack")),
+        (&forged, "", body("ack")),
+    ] {
+        assert!(
+            router.ask_with("POST", path, headers, &body).0 == 403 && !is_on_it(),
+            "{path} {headers} {body}"
+        );
     }
     assert!(router.ask_with("POST", path, &cookie, &body("ack")).0 == 303 && is_on_it());
     assert!(router.ask_with("POST", path, &cookie, &body("unack")).0 == 303 && !is_on_it());
-    assert!(router.ask_with("POST", path, &cookie, &body("1w")).2.contains("<code>alertmanagers</code> is missing"));
+    assert!(
+        router
+            .ask_with("POST", path, &cookie, &body("1w"))
+            .2
+            .contains("<code>alertmanagers</code> is missing")
+    );
 }
 
 #[test]
@@ -91,11 +149,25 @@ fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
     let router = Router::with_token("");
     send(&router, "ZfsPoolDegraded", "critical", "tank", "firing", 10);
     router.until("/preview", "has ZfsPoolDegraded");
-    send(&router, "ZfsPoolDegraded", "critical", "tank", "resolved", 10);
+    send(
+        &router,
+        "ZfsPoolDegraded",
+        "critical",
+        "tank",
+        "resolved",
+        10,
+    );
     router.until("/v1/ledger", "new message: it is over");
     send(&router, "ZfsPoolDegraded", "critical", "tank", "firing", 30);
     for number in 0..31 {
-        send(&router, "ZfsScrubOverdue", "warning", &format!("p{number}q"), "firing", 10);
+        send(
+            &router,
+            "ZfsScrubOverdue",
+            "warning",
+            &format!("p{number}q"),
+            "firing",
+            10,
+        );
     }
     router.until("/history", "p30q");
     for (query, count) in [
@@ -106,20 +178,34 @@ fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
         ("q=%25", 0),
         ("severity=info", 0),
     ] {
-        assert_eq!(links(&router, &format!("/history?{query}")).len(), count, "{query}");
+        assert_eq!(
+            links(&router, &format!("/history?{query}")).len(),
+            count,
+            "{query}"
+        );
     }
     let page = router.ask("GET", "/history?severity=warning", "").1;
-    let older = between(&page, "href=\"/history?before", &['"']).concat().replace("&#38;", "&");
+    let older = between(&page, "href=\"/history?before", &['"'])
+        .concat()
+        .replace("&#38;", "&");
     assert!(
-        page.contains("class=\"toned warning open\"") && links(&router, &format!("/history?before{older}")).len() == 1,
+        page.contains("class=\"toned warning open\"")
+            && links(&router, &format!("/history?before{older}")).len() == 1,
         "{page}"
     );
     let page = router.ask("GET", "/history", "").1;
-    assert!(page.contains("aria-label=\"critical: 1, no data: 29\""), "{page}");
-
-    let page = router.ask("GET", &links(&router, "/history?state=ended")[0], "").1;
     assert!(
-        page.contains("over after") && page.contains("<var title=\"POOL\">tank</var>") && !page.contains("<button"),
+        page.contains("aria-label=\"critical: 1, no data: 29\""),
+        "{page}"
+    );
+
+    let page = router
+        .ask("GET", &links(&router, "/history?state=ended")[0], "")
+        .1;
+    assert!(
+        page.contains("over after")
+            && page.contains("<var title=\"POOL\">tank</var>")
+            && !page.contains("<button"),
         "{page}"
     );
 }

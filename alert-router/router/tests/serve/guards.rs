@@ -4,26 +4,42 @@ use super::*;
 
 /// The texts between `start` and the next of `ends`.
 pub(super) fn between<'a>(text: &'a str, start: &str, ends: &[char]) -> Vec<&'a str> {
-    text.split(start).skip(1).filter_map(|rest| rest.split(ends).next()).collect()
+    text.split(start)
+        .skip(1)
+        .filter_map(|rest| rest.split(ends).next())
+        .collect()
 }
 
-/// Logs in with the keys of the page, as on a touch screen. Returns the header with the cookie, and where the page leads.
+/// Logs in with the keys of the page, as on a touch screen. Returns the header with the cookie, and
+/// where the page leads.
 pub(super) fn log_in(router: &Router, path: &str) -> (String, String) {
     let (status, printed) = router.command(&["login"]);
     assert_eq!(status, Some(0), "{printed}");
     let (mut typed, mut head) = (String::new(), String::new());
-    for digit in printed.lines().next().expect("a code").chars().filter(char::is_ascii_digit) {
+    for digit in printed
+        .lines()
+        .next()
+        .expect("a code")
+        .chars()
+        .filter(char::is_ascii_digit)
+    {
         let answer = router.ask_with("POST", path, "", &format!("code={typed}&key={digit}"));
         typed = between(&answer.2, "name=\"code\" value=\"", &['"']).concat();
         head = answer.1;
     }
     let cookie = between(&head, "set-cookie: ", &[';']).concat();
-    (format!("Cookie: other=1; {cookie}\r\n"), between(&head, "location: ", &['\r']).concat())
+    (
+        format!("Cookie: other=1; {cookie}\r\n"),
+        between(&head, "location: ", &['\r']).concat(),
+    )
 }
 
 /// The body that the button of a page sends.
 pub(super) fn form(page: &str) -> String {
-    format!("form={}", between(page, "name=\"form\" value=\"", &['"']).concat())
+    format!(
+        "form={}",
+        between(page, "name=\"form\" value=\"", &['"']).concat()
+    )
 }
 
 #[test]
@@ -31,9 +47,16 @@ fn only_a_browser_that_has_logged_in_starts_a_maintenance() {
     let mut router = Router::with_token("login: true\n");
     let path = "/maintenance/odin/30?from=wall";
     let (status, head, _) = router.ask_with("GET", path, "", "");
-    assert!(status == 303 && head.contains(&format!("location: /login{path}\r\n")), "{head}");
+    assert!(
+        status == 303 && head.contains(&format!("location: /login{path}\r\n")),
+        "{head}"
+    );
     assert_eq!(router.ask("POST", "/login", "code=12345678").0, 403);
-    for path in ["/v1/login", "/v1/maintenance?host=odin&time=1h", "/-/reload"] {
+    for path in [
+        "/v1/login",
+        "/v1/maintenance?host=odin&time=1h",
+        "/-/reload",
+    ] {
         assert_eq!(router.ask("POST", path, "").0, 401, "{path}");
     }
     assert_eq!(router.ask_with("POST", "/-/reload", TOKEN, "").0, 200);
@@ -45,74 +68,183 @@ fn only_a_browser_that_has_logged_in_starts_a_maintenance() {
     let form = form(&router.ask_with("GET", path, &cookie, "").2);
     let form_as_cookie = format!("Cookie: gjallarhorn_login={}\r\n", &form[5..]);
     for (headers, body) in [("", form.as_str()), (&cookie, ""), (&form_as_cookie, &form)] {
-        assert_eq!(router.ask_with("POST", path, headers, body).0, 403, "{headers} {body}");
+        assert_eq!(
+            router.ask_with("POST", path, headers, body).0,
+            403,
+            "{headers} {body}"
+        );
     }
-    assert!(!router.ask("GET", "/wall", "").1.contains("No messages about odin"));
+    assert!(
+        !router
+            .ask("GET", "/wall", "")
+            .1
+            .contains("No messages about odin")
+    );
     assert_eq!(router.ask_with("POST", path, &cookie, &form).0, 303);
-    assert!(router.ask("GET", "/wall", "").1.contains("No messages about odin"));
-    assert!(router.ask_with("GET", "/login//example.org", &cookie, "").1.contains("location: /example.org\r\n"));
+    assert!(
+        router
+            .ask("GET", "/wall", "")
+            .1
+            .contains("No messages about odin")
+    );
+    assert!(
+        router
+            .ask_with("GET", "/login//example.org", &cookie, "")
+            .1
+            .contains("location: /example.org\r\n")
+    );
 }
 
 #[test]
 fn without_a_token_only_commands_on_its_machine_change_the_router() {
     let mut router = Router::prepare(&format!("{AT_ONCE}login: true\n"));
     router.start();
-    for path in ["/v1/login", "/v1/maintenance?host=odin&time=1h", "/-/reload"] {
-        assert_eq!(router.ask_with("POST", path, "X-Gjallarhorn-Local: 00\r\n", "").0, 401, "{path}");
+    for path in [
+        "/v1/login",
+        "/v1/maintenance?host=odin&time=1h",
+        "/-/reload",
+    ] {
+        assert_eq!(
+            router
+                .ask_with("POST", path, "X-Gjallarhorn-Local: 00\r\n", "")
+                .0,
+            401,
+            "{path}"
+        );
     }
-    assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
+    assert_eq!(
+        router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
+        200
+    );
     let (status, printed) = router.command(&["maintenance", "oddin", "2h"]);
-    assert!(status == Some(0) && printed.ends_with("No host is known as oddin. Did you mean odin?\n"), "{printed}");
+    assert!(
+        status == Some(0) && printed.ends_with("No host is known as oddin. Did you mean odin?\n"),
+        "{printed}"
+    );
 }
 
 #[test]
 fn no_page_shows_a_signed_link_and_an_open_router_warns() {
     let router = Router::with_token("external_url: http://pi.lan:19193\n");
-    assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &webhook("Tank")).0, 200);
+    assert_eq!(
+        router
+            .ask_with("POST", "/v1/alertmanager", TOKEN, &webhook("Tank"))
+            .0,
+        200
+    );
     router.until("/preview", "I&#39;m on it");
     router.until("/v1/ledger", "attempt preview/1:");
     let group = between(&router.ask("GET", "/", "").1, "href=\"/alert/", &['"']).concat();
-    let key = gjallarhorn_router::pages::signed::Key::read(&router.state()).expect("the key of links");
+    let key =
+        gjallarhorn_router::pages::signed::Key::read(&router.state()).expect("the key of links");
     let signed = format!("open/{group}/99999999999");
-    let (alert, signed) = (format!("/alert/{group}"), format!("/act/{signed}/{}", key.sign(&signed)));
-    for path in ["/", "/wall", "/history", "/preview", "/maintenance", "/v1/ledger", &alert, &signed] {
+    let (alert, signed) = (
+        format!("/alert/{group}"),
+        format!("/act/{signed}/{}", key.sign(&signed)),
+    );
+    for path in [
+        "/",
+        "/wall",
+        "/history",
+        "/preview",
+        "/maintenance",
+        "/v1/ledger",
+        &alert,
+        &signed,
+    ] {
         let (status, page) = router.ask("GET", path, "");
-        // The ticket of a form is signed too, and is worth nothing without the right to open the page.
+        // The ticket of a form is signed too, and is worth nothing without the right to open the
+        // page.
         let page = page.replace(&format!("value=\"{}\"", &form(&page)[5..]), "");
-        let longest = page.split(|letter: char| !letter.is_ascii_hexdigit()).map(str::len).max();
+        let longest = page
+            .split(|letter: char| !letter.is_ascii_hexdigit())
+            .map(str::len)
+            .max();
         assert!(status == 200 && longest < Some(64), "{path}: {page}");
     }
-    assert!(router.ask("POST", "/act/example", "").1.contains("works only in the message"));
-    assert!(router.ask("GET", "/", "").1.contains("Everybody who reaches this router can start a maintenance"));
-    assert_eq!(router.ask("POST", "/-/reload", "").0, 200, "as in the releases");
+    assert!(
+        router
+            .ask("POST", "/act/example", "")
+            .1
+            .contains("works only in the message")
+    );
+    assert!(
+        router
+            .ask("GET", "/", "")
+            .1
+            .contains("Everybody who reaches this router can start a maintenance")
+    );
+    assert_eq!(
+        router.ask("POST", "/-/reload", "").0,
+        200,
+        "as in the releases"
+    );
 }
 
 /// Follows all links, as a browser behind a proxy that passes on only the paths below `/alerts`.
 #[test]
 fn every_link_stays_below_the_path_of_a_proxy() {
-    let router = Router::with_token("external_url: https://home.example.org/alerts/\nlogin: true\n");
+    let router =
+        Router::with_token("external_url: https://home.example.org/alerts/\nlogin: true\n");
     let runbook = "\"runbook_url\": \"/runbooks/ZfsPoolDegraded\", \"summary\"";
-    router.ask_with("POST", "/alerts/v1/alertmanager", TOKEN, &webhook("Tank").replace("\"summary\"", runbook));
+    router.ask_with(
+        "POST",
+        "/alerts/v1/alertmanager",
+        TOKEN,
+        &webhook("Tank").replace("\"summary\"", runbook),
+    );
     let (cookie, next) = log_in(&router, "/alerts/login/maintenance");
     assert_eq!(next, "/alerts/maintenance");
     for kept in ["/alerts", ""] {
-        let (mut waiting, mut seen) = (vec!["/alerts".to_owned()], std::collections::BTreeSet::new());
+        let (mut waiting, mut seen) = (
+            vec!["/alerts".to_owned()],
+            std::collections::BTreeSet::new(),
+        );
         while let Some(link) = waiting.pop() {
             let rest = link.strip_prefix("/alerts").expect(&link);
             if !seen.insert(link.clone()) {
                 continue;
             }
-            let path = format!("{kept}{}", if rest.is_empty() && kept.is_empty() { "/" } else { rest });
+            let path = format!(
+                "{kept}{}",
+                if rest.is_empty() && kept.is_empty() {
+                    "/"
+                } else {
+                    rest
+                }
+            );
             let (status, _, page) = router.ask_with("GET", &path, &cookie, "");
-            assert!(status == 200 && !page.contains("fetch(\"/"), "{path}: {page}");
-            let links = ["href=\"", "action=\"", "url='", "url="].map(|start| between(&page, start, &['"', '\'', '#']));
-            waiting.extend(links.concat().into_iter().filter(|link| link.starts_with('/')).map(str::to_owned));
+            assert!(
+                status == 200 && !page.contains("fetch(\"/"),
+                "{path}: {page}"
+            );
+            let links = ["href=\"", "action=\"", "url='", "url="]
+                .map(|start| between(&page, start, &['"', '\'', '#']));
+            waiting.extend(
+                links
+                    .concat()
+                    .into_iter()
+                    .filter(|link| link.starts_with('/'))
+                    .map(str::to_owned),
+            );
         }
-        for end in ["/alerts/maintenance/odin/30?from=wall", "/alerts/runbooks/ZfsPoolDegraded", "/1?from=wall"] {
-            assert!(seen.iter().any(|link| link.ends_with(end)), "{end} in {seen:?}");
+        for end in [
+            "/alerts/maintenance/odin/30?from=wall",
+            "/alerts/runbooks/ZfsPoolDegraded",
+            "/1?from=wall",
+        ] {
+            assert!(
+                seen.iter().any(|link| link.ends_with(end)),
+                "{end} in {seen:?}"
+            );
         }
         let path = format!("{kept}/maintenance/odin/0?from=wall");
         let form = form(&router.ask_with("GET", &path, &cookie, "").2);
-        assert!(router.ask_with("POST", &path, &cookie, &form).1.contains("location: /alerts/wall\r\n"));
+        assert!(
+            router
+                .ask_with("POST", &path, &cookie, &form)
+                .1
+                .contains("location: /alerts/wall\r\n")
+        );
     }
 }

@@ -29,9 +29,20 @@ fn hostile_labels_stay_text_on_every_page() {
     let router = Router::with_token("external_url: http://pi.lan\n");
     let now = jiff::Timestamp::now().as_second();
     let cause = hostile("ZfsPoolSuspended", "fault", now);
-    let consequence = [hostile("ZfsDataErrors", "fault", now), hostile("ZfsDataErrors", "no_data", now + 1)];
-    for webhook in [&cause, &hostile(HOSTILE, "fault", now)].into_iter().chain(&consequence) {
-        assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &webhook.to_string()).0, 200);
+    let consequence = [
+        hostile("ZfsDataErrors", "fault", now),
+        hostile("ZfsDataErrors", "no_data", now + 1),
+    ];
+    for webhook in [&cause, &hostile(HOSTILE, "fault", now)]
+        .into_iter()
+        .chain(&consequence)
+    {
+        assert_eq!(
+            router
+                .ask_with("POST", "/v1/alertmanager", TOKEN, &webhook.to_string())
+                .0,
+            200
+        );
     }
     router.until("/history", "unknown since ");
     router.until("/preview", "is broken");
@@ -43,8 +54,20 @@ fn hostile_labels_stay_text_on_every_page() {
         format!("/act/{path}/{}", key.sign(&path))
     });
     let close = format!("/close/{group}");
-    let (alert, filtered) = (format!("/alert/{group}"), "/history?q=%22%27%3E%3Cx-evil%3E%26amp%3B");
-    let paths = ["/", "/wall", "/wall?part=1", "/history", filtered, "/preview", &close, &alert];
+    let (alert, filtered) = (
+        format!("/alert/{group}"),
+        "/history?q=%22%27%3E%3Cx-evil%3E%26amp%3B",
+    );
+    let paths = [
+        "/",
+        "/wall",
+        "/wall?part=1",
+        "/history",
+        filtered,
+        "/preview",
+        &close,
+        &alert,
+    ];
     let mut pages: Vec<_> = paths
         .into_iter()
         .chain(signed.iter().map(String::as_str))
@@ -52,16 +75,35 @@ fn hostile_labels_stay_text_on_every_page() {
         .collect();
     let file = router.folder.path().join("webhook.json");
     std::fs::write(&file, cause.to_string()).expect("writes");
-    pages.push(("mail", router.command(&["render", &file.display().to_string(), "--target", "html"]).1));
+    pages.push((
+        "mail",
+        router
+            .command(&["render", &file.display().to_string(), "--target", "html"])
+            .1,
+    ));
     for (name, page) in pages {
-        assert!(page.contains(ESCAPED) && !page.contains("<x-evil"), "{name}: {page}");
+        assert!(
+            page.contains(ESCAPED) && !page.contains("<x-evil"),
+            "{name}: {page}"
+        );
     }
 
-    // These take their text from the request, and show only the name of a host or the digits of a code.
+    // These take their text from the request, and show only the name of a host or the digits of a
+    // code.
     let typed = "%22%27%3E%3Cx-evil%3E";
-    for (method, path) in [("GET", format!("/maintenance?host={typed}")), ("POST", "/login".to_owned())] {
-        let (status, page) =
-            router.ask(method, &path, &if method == "POST" { format!("code={typed}&key=1") } else { String::new() });
+    for (method, path) in [
+        ("GET", format!("/maintenance?host={typed}")),
+        ("POST", "/login".to_owned()),
+    ] {
+        let (status, page) = router.ask(
+            method,
+            &path,
+            &if method == "POST" {
+                format!("code={typed}&key=1")
+            } else {
+                String::new()
+            },
+        );
         assert!(status == 200 && !page.contains("x-evil"), "{path}: {page}");
     }
 }

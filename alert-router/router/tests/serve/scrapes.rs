@@ -6,8 +6,7 @@ use super::*;
 
 /// A Prometheus with the targets odin, which is down, and thor, which is up.
 fn prometheus() -> String {
-    let series =
-        |host: &str, value: &str| json!({"metric": {"job": "kubelet", "instance": host}, "value": [1.0, value]});
+    let series = |host: &str, value: &str| json!({"metric": {"job": "kubelet", "instance": host}, "value": [1.0, value]});
     answering(move |query| match query {
         query if query.starts_with("up ") => vec![series("odin", "0"), series("thor", "1")],
         query if query.contains("up") => vec![series("thor", "1")],
@@ -16,17 +15,28 @@ fn prometheus() -> String {
 }
 
 /// The URL of a Prometheus that answers each query with these series.
-pub(super) fn answering(result: impl Fn(&str) -> Vec<serde_json::Value> + Send + 'static) -> String {
+pub(super) fn answering(
+    result: impl Fn(&str) -> Vec<serde_json::Value> + Send + 'static,
+) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("binds");
     let address = listener.local_addr().expect("has an address");
     std::thread::spawn(move || {
         for stream in listener.incoming().map_while(Result::ok) {
             let mut reader = BufReader::new(stream);
-            let head: String =
-                reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
+            let head: String = reader
+                .by_ref()
+                .lines()
+                .map_while(Result::ok)
+                .take_while(|line| !line.is_empty())
+                .collect();
             let result = result(head.split_once("query=").map_or("", |(_, query)| query));
-            let answer = json!({"status": "success", "data": {"resultType": "vector", "result": result}}).to_string();
-            let head = format!("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: {}", answer.len());
+            let answer =
+                json!({"status": "success", "data": {"resultType": "vector", "result": result}})
+                    .to_string();
+            let head = format!(
+                "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: {}",
+                answer.len()
+            );
             let _ = write!(reader.get_mut(), "{head}\r\n\r\n{answer}");
         }
     });
@@ -36,18 +46,31 @@ pub(super) fn answering(result: impl Fn(&str) -> Vec<serde_json::Value> + Send +
 #[test]
 fn an_alert_whose_target_is_down_stays_open_also_over_a_crash() {
     let mut router = Router::with_token(&format!("prometheus: {}\n", prometheus()));
-    for (status, host) in [("firing", "odin"), ("firing", "thor"), ("resolved", "odin"), ("resolved", "thor")] {
+    for (status, host) in [
+        ("firing", "odin"),
+        ("firing", "thor"),
+        ("resolved", "odin"),
+        ("resolved", "thor"),
+    ] {
         let alert = json!({
             "status": status, "startsAt": "2026-01-05T02:10:00Z", "fingerprint": host,
             "labels": {"alertname": "VolumeFull", "severity": "critical", "job": "kubelet", "instance": host},
             "annotations": {"summary": format!("{host}: volume has 1% left")},
         });
         let body = json!({"groupKey": host, "groupLabels": {"instance": host}, "alerts": [alert]});
-        assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &body.to_string()).0, 200);
+        assert_eq!(
+            router
+                .ask_with("POST", "/v1/alertmanager", TOKEN, &body.to_string())
+                .0,
+            200
+        );
     }
     router.until("/", "One thing is wrong");
     router.kill();
     router.start();
     let page = router.ask("GET", "/", "").1;
-    assert!(page.contains("odin: volume has 1% left") && !page.contains("thor: volume"), "{page}");
+    assert!(
+        page.contains("odin: volume has 1% left") && !page.contains("thor: volume"),
+        "{page}"
+    );
 }

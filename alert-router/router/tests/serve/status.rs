@@ -14,7 +14,12 @@ fn status(router: &Router) -> Value {
 }
 
 fn post(router: &Router, name: &str) {
-    assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &webhook(name)).0, 200);
+    assert_eq!(
+        router
+            .ask_with("POST", "/v1/alertmanager", TOKEN, &webhook(name))
+            .0,
+        200
+    );
 }
 
 #[test]
@@ -22,12 +27,18 @@ fn the_state_follows_the_watchdog_the_hosts_and_the_alerts() {
     let is_up = Arc::new(AtomicBool::new(true));
     let seen = Arc::clone(&is_up);
     let series = |name: &str, host: &str, (key, text): (&str, &str), is_one: bool| {
-        let labels = json!({"__name__": name, "job": "gjallarhorn-exporter", "instance": host, key: text});
+        let labels =
+            json!({"__name__": name, "job": "gjallarhorn-exporter", "instance": host, key: text});
         json!({"metric": labels, "value": [1.0, u8::from(is_one).to_string()]})
     };
     let prometheus = scrapes::answering(move |_| {
         vec![
-            series("up", "pi\u{1b}2", ("room", "attic"), seen.load(Ordering::SeqCst)),
+            series(
+                "up",
+                "pi\u{1b}2",
+                ("room", "attic"),
+                seen.load(Ordering::SeqCst),
+            ),
             series("up", "odin", ("room", "cellar"), true),
             series("gjallarhorn_build_info", "odin", ("version", "0.2.0"), true),
             series("gjallarhorn_role_active", "odin", ("role", "zfs"), true),
@@ -43,9 +54,16 @@ fn the_state_follows_the_watchdog_the_hosts_and_the_alerts() {
     assert_eq!(status(&router)["state"], "unknown");
     post(&router, "Tank");
     let faulty = status(&router);
-    assert_eq!([&faulty["state"], &faulty["open"][0]["severity"]], ["faulty", "critical"]);
+    assert_eq!(
+        [&faulty["state"], &faulty["open"][0]["severity"]],
+        ["faulty", "critical"]
+    );
     let (_, text) = router.command(&["status"]);
-    for part in ["odin: Tank is gone", "  odin  up  0.2.0  zfs\n  pi 2  no answer\n", "was last proven"] {
+    for part in [
+        "odin: Tank is gone",
+        "  odin  up  0.2.0  zfs\n  pi 2  no answer\n",
+        "was last proven",
+    ] {
         assert!(text.contains(part), "{part} in\n{text}");
     }
 }
@@ -54,11 +72,17 @@ fn the_state_follows_the_watchdog_the_hosts_and_the_alerts() {
 fn without_hosts_the_state_is_unknown_and_says_why() {
     let empty = format!("prometheus: {}\n", scrapes::answering(|_| Vec::new()));
     let broken = format!("prometheus: {}\n", scrapes::answering(|_| vec![json!(1)]));
-    for (config, why) in [("", "has no `prometheus`"), (&empty, "scrapes no exporter"), (&broken, "cannot be reached")]
-    {
+    for (config, why) in [
+        ("", "has no `prometheus`"),
+        (&empty, "scrapes no exporter"),
+        (&broken, "cannot be reached"),
+    ] {
         let router = Router::with_token(config);
         post(&router, "Watchdog");
         let status = status(&router);
-        assert!(status["state"] == "unknown" && status["problems"].to_string().contains(why), "{status}");
+        assert!(
+            status["state"] == "unknown" && status["problems"].to_string().contains(why),
+            "{status}"
+        );
     }
 }

@@ -19,9 +19,18 @@ async fn a_request_is_sent_and_its_response_returned() {
     assert_eq!((response.status, &response.body[..]), (200, &b"hello"[..]));
     assert_eq!(response.header("x-from"), Some("peer"));
     let request = requests.recv().await.unwrap();
-    assert!(request.starts_with(&format!("POST /hook/{TOKEN}/x?key={TOKEN} HTTP/1.1\r\n")), "{request}");
-    assert!(request.contains(&format!("host: {}\r\n", peer.address)), "{request}");
-    assert!(request.contains("user-agent: gjallarhorn/") && request.contains(&format!("authorization: {TOKEN}")));
+    assert!(
+        request.starts_with(&format!("POST /hook/{TOKEN}/x?key={TOKEN} HTTP/1.1\r\n")),
+        "{request}"
+    );
+    assert!(
+        request.contains(&format!("host: {}\r\n", peer.address)),
+        "{request}"
+    );
+    assert!(
+        request.contains("user-agent: gjallarhorn/")
+            && request.contains(&format!("authorization: {TOKEN}"))
+    );
 }
 
 #[tokio::test]
@@ -43,7 +52,10 @@ async fn a_connection_is_kept_and_replaced_when_it_was_closed() {
         match client.send(once.plain_request()).await {
             Ok(response) => assert_eq!(response.status, 200),
             // The server may close the connection while the next request is being sent.
-            Err(error) => assert_eq!((error.kind, error.delivery()), (ErrorKind::Reset, Delivery::Ambiguous)),
+            Err(error) => assert_eq!(
+                (error.kind, error.delivery()),
+                (ErrorKind::Reset, Delivery::Ambiguous)
+            ),
         }
     }
 }
@@ -61,35 +73,67 @@ async fn an_idle_connection_is_closed_after_a_while() {
 #[tokio::test]
 async fn every_status_is_returned_and_redirects_are_not_followed() {
     for (answer, status) in [
-        ("HTTP/1.1 429 Slow\r\ncontent-length: 0\r\nretry-after: 1\r\n\r\n", 429),
-        ("HTTP/1.1 302 Found\r\nlocation: http://127.0.0.1:1/\r\ncontent-length: 0\r\n\r\n", 302),
+        (
+            "HTTP/1.1 429 Slow\r\ncontent-length: 0\r\nretry-after: 1\r\n\r\n",
+            429,
+        ),
+        (
+            "HTTP/1.1 302 Found\r\nlocation: http://127.0.0.1:1/\r\ncontent-length: 0\r\n\r\n",
+            302,
+        ),
         ("HTTP/1.1 204 No Content\r\n\r\n", 204),
         ("HTTP/1.1 503 Busy\r\ncontent-length: 0\r\n\r\n", 503),
     ] {
         let peer = Peer::plain(answer).await;
-        assert_eq!(client(|_| ()).send(peer.plain_request()).await.unwrap().status, status);
+        assert_eq!(
+            client(|_| ())
+                .send(peer.plain_request())
+                .await
+                .unwrap()
+                .status,
+            status
+        );
     }
 }
 
 #[tokio::test]
 async fn a_reset_after_the_request_is_ambiguous() {
-    let peer = Peer::start(|_, mut stream| async move { drop(read_request(&mut stream).await) }).await;
+    let peer =
+        Peer::start(|_, mut stream| async move { drop(read_request(&mut stream).await) }).await;
     let error = failure(&client(|_| ()), peer.plain_request()).await;
-    assert_eq!((error.kind, error.delivery(), error.status), (ErrorKind::Reset, Delivery::Ambiguous, None));
+    assert_eq!(
+        (error.kind, error.delivery(), error.status),
+        (ErrorKind::Reset, Delivery::Ambiguous, None)
+    );
     assert_eq!(error.host, peer.address.to_string());
 }
 
 #[tokio::test]
 async fn an_unreachable_server_got_no_request() {
-    let free = TcpListener::bind("127.0.0.1:0").await.unwrap().local_addr().unwrap();
+    let free = TcpListener::bind("127.0.0.1:0")
+        .await
+        .unwrap()
+        .local_addr()
+        .unwrap();
     let request = Request::new(Method::GET, &format!("http://{free}/{TOKEN}")).unwrap();
     let error = failure(&client(|_| ()), request).await;
-    assert_eq!((error.kind, error.delivery()), (ErrorKind::Connect, Delivery::NotSent));
+    assert_eq!(
+        (error.kind, error.delivery()),
+        (ErrorKind::Connect, Delivery::NotSent)
+    );
 
     let request = Request::new(Method::GET, &format!("https://nowhere.invalid/{TOKEN}")).unwrap();
     let error = failure(&client(|_| ()), request).await;
-    assert_eq!((error.kind, error.delivery()), (ErrorKind::Dns, Delivery::NotSent));
-    assert!(error.to_string().starts_with("talk to nowhere.invalid: dns: "), "{error}");
+    assert_eq!(
+        (error.kind, error.delivery()),
+        (ErrorKind::Dns, Delivery::NotSent)
+    );
+    assert!(
+        error
+            .to_string()
+            .starts_with("talk to nowhere.invalid: dns: "),
+        "{error}"
+    );
 }
 
 #[tokio::test]
@@ -103,8 +147,17 @@ async fn a_response_that_stalls_times_out() {
     };
     let quick = client(|settings| settings.deadline = Duration::from_millis(100));
     let silent = failure(&quick, hold("").await.plain_request()).await;
-    assert_eq!((silent.kind, silent.delivery(), silent.status), (ErrorKind::Timeout, Delivery::Ambiguous, None));
-    let half = failure(&quick, hold("HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\nhel").await.plain_request()).await;
+    assert_eq!(
+        (silent.kind, silent.delivery(), silent.status),
+        (ErrorKind::Timeout, Delivery::Ambiguous, None)
+    );
+    let half = failure(
+        &quick,
+        hold("HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\nhel")
+            .await
+            .plain_request(),
+    )
+    .await;
     assert_eq!((half.kind, half.status), (ErrorKind::Timeout, Some(200)));
 }
 
@@ -112,13 +165,24 @@ async fn a_response_that_stalls_times_out() {
 async fn the_error_of_an_incomplete_response_has_its_status() {
     let peer = Peer::start(|_, mut stream| async move {
         read_request(&mut stream).await;
-        let _ = stream.write_all(b"HTTP/1.1 204 Done\r\ntransfer-encoding: chunked\r\n\r\n").await;
+        let _ = stream
+            .write_all(b"HTTP/1.1 204 Done\r\ntransfer-encoding: chunked\r\n\r\n")
+            .await;
     })
     .await;
-    assert_eq!(client(|_| ()).send(peer.plain_request()).await.unwrap().status, 204);
+    assert_eq!(
+        client(|_| ())
+            .send(peer.plain_request())
+            .await
+            .unwrap()
+            .status,
+        204
+    );
     let peer = Peer::start(|_, mut stream| async move {
         read_request(&mut stream).await;
-        let _ = stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 50\r\n\r\nhel").await;
+        let _ = stream
+            .write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 50\r\n\r\nhel")
+            .await;
     })
     .await;
     let error = failure(&client(|_| ()), peer.plain_request()).await;
@@ -137,16 +201,27 @@ async fn a_response_over_the_limit_is_refused() {
     .await;
     for peer in [said, unsaid] {
         let error = failure(&client, peer.plain_request()).await;
-        assert_eq!((error.kind, error.status), (ErrorKind::BodyTooLarge, Some(200)));
+        assert_eq!(
+            (error.kind, error.status),
+            (ErrorKind::BodyTooLarge, Some(200))
+        );
     }
 }
 
 #[tokio::test]
 async fn an_invalid_response_is_an_error() {
-    for answer in ["SSH-2.0-OpenSSH_9.2\r\n\r\n", "HTTP/1.1 999999 X\r\n\r\n", "\0\0\0\0\r\n\r\n"] {
+    for answer in [
+        "SSH-2.0-OpenSSH_9.2\r\n\r\n",
+        "HTTP/1.1 999999 X\r\n\r\n",
+        "\0\0\0\0\r\n\r\n",
+    ] {
         let peer = Peer::plain(answer).await;
         let error = failure(&client(|_| ()), peer.plain_request()).await;
-        assert_eq!((error.kind, error.delivery()), (ErrorKind::Malformed, Delivery::Ambiguous), "{answer:?}: {error}");
+        assert_eq!(
+            (error.kind, error.delivery()),
+            (ErrorKind::Malformed, Delivery::Ambiguous),
+            "{answer:?}: {error}"
+        );
     }
     let endless = Peer::start(|_, mut stream| async move {
         read_request(&mut stream).await;

@@ -8,7 +8,8 @@ use rustls::{DigitallySignedStruct, DistinguishedName, SignatureScheme};
 
 use super::*;
 
-/// X.509 version 1, as MicroK8s 1.32 gives its users. Made with `openssl x509 -req` of OpenSSL 3.0, without extensions.
+/// X.509 version 1, as MicroK8s 1.32 gives its users. Made with `openssl x509 -req` of OpenSSL 3.0,
+/// without extensions.
 const VERSION_1: &str = "-----BEGIN CERTIFICATE-----
 MIIBLjCB1QIUM7Z8VixQWSNoE7a+3m7ARciexOkwCgYIKoZIzj0EAwIwEjEQMA4G
 A1UEAwwHdGVzdC1jYTAgFw0yNjEyMTgxNzAyMjdaGA8yMTI2MTEyNDE3MDIyN1ow
@@ -20,7 +21,8 @@ MqbVIAtPO/0+ud8JlnXVniij
 -----END CERTIFICATE-----
 ";
 
-/// Asks for a certificate and takes [`VERSION_1`] alone, whatever signed for it: the key is made anew for each test.
+/// Asks for a certificate and takes [`VERSION_1`] alone, whatever signed for it: the key is made
+/// anew for each test.
 #[derive(Debug)]
 struct Expects(CertificateDer<'static>);
 
@@ -71,9 +73,19 @@ async fn a_peer_that_asks_for_a_certificate_gets_it_even_if_it_is_an_old_one() {
     let key = KeyPair::generate().unwrap().serialize_pem().into_bytes();
     let known = client(|settings| {
         settings.extra_roots = Some(authority.pem());
-        settings.identity = Some(Identity { certificates: VERSION_1.into(), key });
+        settings.identity = Some(Identity {
+            certificates: VERSION_1.into(),
+            key,
+        });
     });
-    assert_eq!(known.send(peer.request("https", "localhost")).await.unwrap().status, 204);
+    assert_eq!(
+        known
+            .send(peer.request("https", "localhost"))
+            .await
+            .unwrap()
+            .status,
+        204
+    );
     let unknown = client(|settings| settings.extra_roots = Some(authority.pem()));
     failure(&unknown, peer.request("https", "localhost")).await;
 }
@@ -81,11 +93,23 @@ async fn a_peer_that_asks_for_a_certificate_gets_it_even_if_it_is_an_old_one() {
 #[test]
 fn a_certificate_that_cannot_be_read_is_told_at_the_start_without_its_key() {
     let told = |certificates: &str, key: &str| {
-        let identity = Some(Identity { certificates: certificates.into(), key: key.into() });
-        let settings = Settings { identity, ..Settings::default() };
+        let identity = Some(Identity {
+            certificates: certificates.into(),
+            key: key.into(),
+        });
+        let settings = Settings {
+            identity,
+            ..Settings::default()
+        };
         assert!(!format!("{settings:?}").contains(&format!("{:?}", TOKEN.as_bytes())));
         Client::new(settings).unwrap_err().to_string()
     };
-    assert_eq!(told(TOKEN, TOKEN), "unusable: the client certificate is not PEM");
-    assert_eq!(told(VERSION_1, TOKEN), "unusable: the key of the client certificate cannot be read");
+    assert_eq!(
+        told(TOKEN, TOKEN),
+        "unusable: the client certificate is not PEM"
+    );
+    assert_eq!(
+        told(VERSION_1, TOKEN),
+        "unusable: the key of the client certificate cannot be read"
+    );
 }

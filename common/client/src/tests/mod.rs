@@ -37,7 +37,9 @@ impl Authority {
     fn new() -> Authority {
         let mut params = CertificateParams::new(Vec::new()).unwrap();
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        Authority { issuer: CertifiedIssuer::self_signed(params, KeyPair::generate().unwrap()).unwrap() }
+        Authority {
+            issuer: CertifiedIssuer::self_signed(params, KeyPair::generate().unwrap()).unwrap(),
+        }
     }
 
     fn pem(&self) -> Vec<u8> {
@@ -62,12 +64,16 @@ impl Authority {
         let certificate = params.signed_by(&key, &self.issuer).unwrap();
         let key = PrivateKeyDer::from(PrivatePkcs8KeyDer::from(key.serialize_der()));
         let provider = Arc::new(rustls::crypto::ring::default_provider());
-        let config = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
+        let config = ServerConfig::builder_with_provider(provider)
+            .with_safe_default_protocol_versions()
+            .unwrap();
         let config = match clients {
             Some(clients) => config.with_client_cert_verifier(clients),
             None => config.with_no_client_auth(),
         };
-        let config = config.with_single_cert(vec![certificate.der().clone()], key).unwrap();
+        let config = config
+            .with_single_cert(vec![certificate.der().clone()], key)
+            .unwrap();
         TlsAcceptor::from(Arc::new(config))
     }
 }
@@ -94,7 +100,10 @@ impl Peer {
                 tokio::spawn(serve(number, stream));
             }
         });
-        Peer { address, connections }
+        Peer {
+            address,
+            connections,
+        }
     }
 
     /// A server without TLS that sends `answer` for every request.
@@ -107,8 +116,15 @@ impl Peer {
     }
 
     fn request(&self, scheme: &str, host: &str) -> Request {
-        let address = format!("{scheme}://{host}:{}/hook/{TOKEN}/x?key={TOKEN}", self.address.port());
-        Request::new(Method::POST, &address).unwrap().header("authorization", TOKEN).unwrap().body(TOKEN)
+        let address = format!(
+            "{scheme}://{host}:{}/hook/{TOKEN}/x?key={TOKEN}",
+            self.address.port()
+        );
+        Request::new(Method::POST, &address)
+            .unwrap()
+            .header("authorization", TOKEN)
+            .unwrap()
+            .body(TOKEN)
     }
 
     fn plain_request(&self) -> Request {
@@ -124,7 +140,8 @@ async fn answer_all(stream: &mut (impl AsyncRead + AsyncWrite + Unpin), answer: 
     }
 }
 
-/// Reads a request up to the token at the end of its body; `None` when the client has closed the connection.
+/// Reads a request up to the token at the end of its body; `None` when the client has closed the
+/// connection.
 async fn read_request(stream: &mut (impl AsyncRead + Unpin)) -> Option<String> {
     let mut bytes = Vec::new();
     while !bytes.ends_with(format!("\r\n\r\n{TOKEN}").as_bytes()) {
@@ -137,7 +154,11 @@ async fn read_request(stream: &mut (impl AsyncRead + Unpin)) -> Option<String> {
 }
 
 fn client(change: impl FnOnce(&mut Settings)) -> Client {
-    let mut settings = Settings { deadline: TIMEOUT, plain_loopback: true, ..Settings::default() };
+    let mut settings = Settings {
+        deadline: TIMEOUT,
+        plain_loopback: true,
+        ..Settings::default()
+    };
     change(&mut settings);
     Client::new(settings).unwrap()
 }
@@ -145,7 +166,10 @@ fn client(change: impl FnOnce(&mut Settings)) -> Client {
 /// Sends a request that must fail, and checks that no text contains a secret.
 async fn failure(client: &Client, request: Request) -> Error {
     let shown = format!("{request:?} {client:?}");
-    let error = tokio::time::timeout(TIMEOUT * 2, client.send(request)).await.expect("never hangs").unwrap_err();
+    let error = tokio::time::timeout(TIMEOUT * 2, client.send(request))
+        .await
+        .expect("never hangs")
+        .unwrap_err();
     let shown = format!("{shown} {error} {error:?}");
     assert!(!shown.contains(TOKEN) && !shown.contains("hook"), "{shown}");
     error

@@ -9,10 +9,18 @@ fn root() -> (tempfile::TempDir, Root) {
     for path in ["etc/systemd/system", "usr/lib", "nix/store"] {
         fs::create_dir_all(folder.path().join(path)).unwrap();
     }
-    fs::write(folder.path().join("nix/store/fstab"), "/swap.img none swap sw 0 0\n").unwrap();
+    fs::write(
+        folder.path().join("nix/store/fstab"),
+        "/swap.img none swap sw 0 0\n",
+    )
+    .unwrap();
     symlink("/nix/store/fstab", folder.path().join("etc/fstab")).unwrap();
     symlink("usr/lib", folder.path().join("lib")).unwrap();
-    symlink("/dev/null", folder.path().join("etc/systemd/system/swap.target")).unwrap();
+    symlink(
+        "/dev/null",
+        folder.path().join("etc/systemd/system/swap.target"),
+    )
+    .unwrap();
     let root = Root::new(folder.path());
     (folder, root)
 }
@@ -20,16 +28,28 @@ fn root() -> (tempfile::TempDir, Root) {
 #[test]
 fn an_absolute_link_stays_below_the_root() {
     let (_folder, root) = root();
-    assert_eq!(root.text("etc/fstab", 100).unwrap(), "/swap.img none swap sw 0 0\n");
+    assert_eq!(
+        root.text("etc/fstab", 100).unwrap(),
+        "/swap.img none swap sw 0 0\n"
+    );
     assert_eq!(root.end_of("etc/fstab").unwrap(), "/nix/store/fstab");
-    assert_eq!(root.end_of("etc/../../../etc/./fstab").unwrap(), "/nix/store/fstab");
-    assert_eq!(root.text("etc/fstab", 5).unwrap_err().kind, FailureKind::Oversized);
+    assert_eq!(
+        root.end_of("etc/../../../etc/./fstab").unwrap(),
+        "/nix/store/fstab"
+    );
+    assert_eq!(
+        root.text("etc/fstab", 5).unwrap_err().kind,
+        FailureKind::Oversized
+    );
 }
 
 #[test]
 fn an_entry_can_be_a_link() {
     let (_folder, root) = root();
-    assert_eq!(root.entry("etc/systemd/system/swap.target").unwrap(), Entry::Link("/dev/null".into()));
+    assert_eq!(
+        root.entry("etc/systemd/system/swap.target").unwrap(),
+        Entry::Link("/dev/null".into())
+    );
     assert_eq!(root.entry("lib").unwrap(), Entry::Link("usr/lib".into()));
     assert_eq!(root.entry("lib/nothing").unwrap(), Entry::Absent);
     assert_eq!(root.entry("usr").unwrap(), Entry::Folder);

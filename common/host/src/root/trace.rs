@@ -32,7 +32,10 @@ impl Root {
     /// The same root, which remembers the paths that are used, for [`Root::record`].
     #[must_use]
     pub fn traced(self) -> Root {
-        Root { trace: Some(Trace::default()), ..self }
+        Root {
+            trace: Some(Trace::default()),
+            ..self
+        }
     }
 
     pub(super) fn used(&self, path: &str, how: Use) {
@@ -41,27 +44,43 @@ impl Root {
         }
     }
 
-    /// Records the paths that were used, with the links that lead to them. A file that was read gets the content that `keep` makes
-    /// of its path and bytes. Any other file is empty if it is so here, and otherwise has a line that says that it was left out. Blocks.
+    /// Records the paths that were used, with the links that lead to them. A file that was read
+    /// gets the content that `keep` makes of its path and bytes. Any other file is empty if it is
+    /// so here, and otherwise has a line that says that it was left out. Blocks.
     pub fn record(&self, recording: &Recording, keep: impl Fn(&str, &[u8]) -> Option<Vec<u8>>) {
-        let used = self.trace.as_ref().map(|trace| lock(trace).clone()).unwrap_or_default();
-        let root = Root { trace: None, ..self.clone() };
+        let used = self
+            .trace
+            .as_ref()
+            .map(|trace| lock(trace).clone())
+            .unwrap_or_default();
+        let root = Root {
+            trace: None,
+            ..self.clone()
+        };
         for (path, how) in used {
             let (folder, name) = path.rsplit_once('/').unwrap_or(("", &path));
             let end = match how {
-                Use::Look => root.record_way(folder, recording).map(|folder| folder.join(name)),
+                Use::Look => root
+                    .record_way(folder, recording)
+                    .map(|folder| folder.join(name)),
                 _ => root.record_way(&path, recording),
             };
-            let Some(end) = end.filter(|end| root.record_entry(end, recording).is_some()) else { continue };
+            let Some(end) = end.filter(|end| root.record_entry(end, recording).is_some()) else {
+                continue;
+            };
             match how {
                 Use::Look | Use::Follow => {}
                 Use::List => {
                     let names = recording.value(root.list(&path)).unwrap_or_default();
-                    names.iter().for_each(|name| _ = root.record_entry(&end.join(name), recording));
+                    names
+                        .iter()
+                        .for_each(|name| _ = root.record_entry(&end.join(name), recording));
                 }
                 Use::Read => {
                     let bytes = recording.value(root.read(&path, LIMIT));
-                    if let Some(content) = bytes.filter(|bytes| !bytes.is_empty()).and_then(|bytes| keep(&path, &bytes))
+                    if let Some(content) = bytes
+                        .filter(|bytes| !bytes.is_empty())
+                        .and_then(|bytes| keep(&path, &bytes))
                     {
                         recording.file(end, content);
                     }
@@ -89,7 +108,8 @@ impl Root {
     }
 }
 
-/// The target of the link at `path`, written so that it stays inside the recording wherever that is unpacked.
+/// The target of the link at `path`, written so that it stays inside the recording wherever that is
+/// unpacked.
 fn relative(path: &Path, target: &Path) -> PathBuf {
     match target.strip_prefix("/") {
         Ok(below) if target != Path::new(NULL) => {

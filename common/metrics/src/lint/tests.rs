@@ -1,4 +1,7 @@
-#![expect(unreachable_pub, reason = "the macro makes public tables, as a role's families need them")]
+#![expect(
+    unreachable_pub,
+    reason = "the macro makes public tables, as a role's families need them"
+)]
 
 use super::*;
 use crate::families;
@@ -75,7 +78,10 @@ mistakes! {
 fn a_name_may_stand_in_one_table_only() {
     let found = tables(&[good::TABLE, good::TABLE]);
     assert_eq!(found.len(), good::TABLE.len());
-    assert_eq!(found[0].to_string(), "zfs_pool_size_bytes: the name is declared twice");
+    assert_eq!(
+        found[0].to_string(),
+        "zfs_pool_size_bytes: the name is declared twice"
+    );
 }
 
 #[test]

@@ -60,7 +60,9 @@ impl<'a> Cursor<'a> {
     }
 
     fn take_until(&mut self, ends: &[char]) -> &'a str {
-        let (taken, rest) = self.rest.split_at(self.rest.find(ends).unwrap_or(self.rest.len()));
+        let (taken, rest) = self
+            .rest
+            .split_at(self.rest.find(ends).unwrap_or(self.rest.len()));
         self.rest = rest;
         taken
     }
@@ -102,6 +104,8 @@ fn check_label_name(name: &str) -> Result<(), Problem> {
 
 fn check_name(name: &str, more: impl Fn(char) -> bool) -> Result<(), Problem> {
     let starts = !name.starts_with(|letter: char| letter.is_ascii_digit()) && !name.is_empty();
-    let letters = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_' || more(letter));
+    let letters = name
+        .chars()
+        .all(|letter| letter.is_ascii_alphanumeric() || letter == '_' || more(letter));
     (starts && letters).then_some(()).ok_or(Problem::Name)
 }

@@ -27,8 +27,16 @@ families! {
 pub(crate) fn page() -> String {
     let mut first = Snapshot::builder(100);
     first.push(&BUILD, ["0.1.0"], 1_u64);
-    for name in ["", "plain", "back\\slash", "say \"x\"", "two\nlines", "{a=\"b\"} 1", "ünïcode 🔴", "\u{202e}rtl"]
-    {
+    for name in [
+        "",
+        "plain",
+        "back\\slash",
+        "say \"x\"",
+        "two\nlines",
+        "{a=\"b\"} 1",
+        "ünïcode 🔴",
+        "\u{202e}rtl",
+    ] {
         first.push(&HOSTILE, [name], 1_u64);
     }
     for (case, value) in [
@@ -53,7 +61,15 @@ pub(crate) fn page() -> String {
     let mut second = Snapshot::builder(100);
     second.push_states(&STATE, ["backup", ""], "online");
     let buckets = [(0.005, 3), (0.1, 9), (2.5, 9), (f64::INFINITY, 10)];
-    second.push_histogram(&ANSWER, ["discord"], &Cumulative { buckets: &buckets, sum: 7.125, count: 10 });
+    second.push_histogram(
+        &ANSWER,
+        ["discord"],
+        &Cumulative {
+            buckets: &buckets,
+            sum: 7.125,
+            count: 10,
+        },
+    );
 
     let mut page = String::new();
     encode(TABLE, &[&first.finish(), &second.finish()], &mut page);

@@ -1,7 +1,8 @@
 //! The format of the messages in the pipes between parent and child.
 //!
-//! A question is its length (u32), the largest accepted length of the answer (u32) and its bytes. An answer is its length
-//! (u32), its kind (u8) and its bytes. All numbers are little endian. Every question gets one answer before the next is sent.
+//! A question is its length (u32), the largest accepted length of the answer (u32) and its bytes.
+//! An answer is its length (u32), its kind (u8) and its bytes. All numbers are little endian. Every
+//! question gets one answer before the next is sent.
 
 /// Length of the header of a question.
 pub(super) const QUESTION_HEAD: usize = 8;
@@ -9,7 +10,8 @@ pub(super) const QUESTION_HEAD: usize = 8;
 /// Length of the header of an answer.
 pub(super) const ANSWER_HEAD: usize = 5;
 
-/// The largest question. It fits into an empty pipe (64 KiB), so writing it never waits for the child.
+/// The largest question. It fits into an empty pipe (64 KiB), so writing it never waits for the
+/// child.
 pub(super) const QUESTION_LIMIT: usize = 60 * 1024;
 
 /// The kind of an answer.
@@ -25,7 +27,9 @@ pub(super) enum Kind {
 
 impl Kind {
     fn of(byte: u8) -> Option<Kind> {
-        [Kind::Answer, Kind::Held, Kind::Oversized].into_iter().find(|kind| *kind as u8 == byte)
+        [Kind::Answer, Kind::Held, Kind::Oversized]
+            .into_iter()
+            .find(|kind| *kind as u8 == byte)
     }
 }
 
@@ -41,7 +45,10 @@ pub(super) fn question(bytes: &[u8], most: usize) -> Vec<u8> {
 /// Parses the header of a question: its length, and the largest accepted length of the answer.
 pub(super) fn question_head(head: [u8; QUESTION_HEAD]) -> (usize, usize) {
     let [a, b, c, d, e, f, g, h] = head;
-    (u32::from_le_bytes([a, b, c, d]) as usize, u32::from_le_bytes([e, f, g, h]) as usize)
+    (
+        u32::from_le_bytes([a, b, c, d]) as usize,
+        u32::from_le_bytes([e, f, g, h]) as usize,
+    )
 }
 
 /// The header of an answer.
@@ -67,7 +74,10 @@ mod tests {
     #[test]
     fn heads_read_back_what_was_written() {
         let frame = question(b"abc", 1 << 20);
-        assert_eq!(question_head(frame[..QUESTION_HEAD].try_into().unwrap()), (3, 1 << 20));
+        assert_eq!(
+            question_head(frame[..QUESTION_HEAD].try_into().unwrap()),
+            (3, 1 << 20)
+        );
         assert_eq!(&frame[QUESTION_HEAD..], b"abc");
         for kind in [Kind::Answer, Kind::Held, Kind::Oversized] {
             assert_eq!(parse_answer_head(answer_head(7, kind)), Some((7, kind)));

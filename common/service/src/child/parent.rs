@@ -1,4 +1,5 @@
-//! The parent's end: starts the child process and sends it questions. It never waits for a pipe longer than the caller allows.
+//! The parent's end: starts the child process and sends it questions. It never waits for a pipe
+//! longer than the caller allows.
 
 use std::ffi::OsStr;
 use std::io::{self, Read as _, Write as _};
@@ -25,7 +26,10 @@ pub struct Bounds {
 
 impl Default for Bounds {
     fn default() -> Bounds {
-        Bounds { question: 16 * 1024, answer: 64 * 1024 * 1024 }
+        Bounds {
+            question: 16 * 1024,
+            answer: 64 * 1024 * 1024,
+        }
     }
 }
 
@@ -40,7 +44,8 @@ pub enum ChildState {
     Lost(String),
 }
 
-/// A child process and the pipes to it. Dropping it closes the pipes, and the child ends when it next reads from them.
+/// A child process and the pipes to it. Dropping it closes the pipes, and the child ends when it
+/// next reads from them.
 #[derive(Debug)]
 pub struct Child {
     process: std::process::Child,
@@ -50,22 +55,39 @@ pub struct Child {
 }
 
 impl Child {
-    /// Starts this program again (`/proc/self/exe`) with `arguments`, an empty environment, and pipes on standard input and
-    /// output; standard error is shared. Its `main` must call [`super::serve`]. The child has a process group of its own, so
-    /// that Ctrl-C reaches only the parent, which then ends the child.
+    /// Starts this program again (`/proc/self/exe`) with `arguments`, an empty environment, and
+    /// pipes on standard input and output; standard error is shared. Its `main` must call
+    /// [`super::serve`]. The child has a process group of its own, so that Ctrl-C reaches only the
+    /// parent, which then ends the child.
     ///
     /// # Errors
     /// The process cannot be started.
     pub fn start(arguments: &[impl AsRef<OsStr>], bounds: Bounds) -> Result<Child, Failure> {
-        let failed = |error: io::Error| Failure::new(FailureKind::of_io(&error), "start", "a child").because(error);
+        let failed = |error: io::Error| {
+            Failure::new(FailureKind::of_io(&error), "start", "a child").because(error)
+        };
         let mut command = Command::new("/proc/self/exe");
-        command.args(arguments).env_clear().process_group(0).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command
+            .args(arguments)
+            .env_clear()
+            .process_group(0)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped());
         let mut process = command.spawn().map_err(failed)?;
         let (Some(questions), Some(answers)) = (process.stdin.take(), process.stdout.take()) else {
-            return Err(Failure::new(FailureKind::Lost, "start", "a child without pipes"));
+            return Err(Failure::new(
+                FailureKind::Lost,
+                "start",
+                "a child without pipes",
+            ));
         };
         let pipe = Pipe::new(questions, answers, bounds.answer).map_err(failed)?;
-        Ok(Child { process, pipe, bounds, state: ChildState::Ready })
+        Ok(Child {
+            process,
+            pipe,
+            bounds,
+            state: ChildState::Ready,
+        })
     }
 
     /// Its process id.
@@ -77,25 +99,34 @@ impl Child {
     /// Sends a question and waits at most `deadline` for the answer.
     ///
     /// # Errors
-    /// `timeout`: no answer within the deadline; a late one is thrown away. `blocked`: an earlier question has no answer yet,
-    /// or an older child holds the lock (its process id is in the text). `lost`: the child has ended. `oversized`: the question
-    /// or the answer is larger than the bounds.
+    /// `timeout`: no answer within the deadline; a late one is thrown away. `blocked`: an earlier
+    /// question has no answer yet, or an older child holds the lock (its process id is in the
+    /// text). `lost`: the child has ended. `oversized`: the question or the answer is larger than
+    /// the bounds.
     pub fn ask(&mut self, question: &[u8], deadline: Duration) -> Result<Vec<u8>, Failure> {
         if question.len() > self.bounds.question.min(QUESTION_LIMIT) {
-            return Err(failed(FailureKind::Oversized).because(format!("a question of {} bytes", question.len())));
+            return Err(failed(FailureKind::Oversized)
+                .because(format!("a question of {} bytes", question.len())));
         }
         match self.settle() {
             ChildState::Ready => {}
             ChildState::Busy(_) => {
-                return Err(failed(FailureKind::Blocked).because("it has not answered an earlier question yet"));
+                return Err(failed(FailureKind::Blocked)
+                    .because("it has not answered an earlier question yet"));
             }
             ChildState::Lost(why) => return Err(failed(FailureKind::Lost).because(why.clone())),
         }
         let begun = Timestamp::now();
         self.state = ChildState::Busy(begun);
-        match self.pipe.ask(question).and_then(|()| self.pipe.answer(begun, deadline)) {
+        match self
+            .pipe
+            .ask(question)
+            .and_then(|()| self.pipe.answer(begun, deadline))
+        {
             Ok(Some(answer)) => self.accept(answer),
-            Ok(None) => Err(failed(FailureKind::Timeout).because(format!("no answer within {deadline:?}"))),
+            Ok(None) => {
+                Err(failed(FailureKind::Timeout).because(format!("no answer within {deadline:?}")))
+            }
             Err(error) => Err(failed(FailureKind::Lost).because(self.lose(&error))),
         }
     }
@@ -108,8 +139,8 @@ impl Child {
         self.state.clone()
     }
 
-    /// Reads and discards a late answer. Does not check whether an idle child has ended: the next question finds its pipe
-    /// closed.
+    /// Reads and discards a late answer. Does not check whether an idle child has ended: the next
+    /// question finds its pipe closed.
     fn settle(&mut self) -> &ChildState {
         if let ChildState::Busy(since) = self.state {
             match self.pipe.answer(since, Duration::ZERO) {
@@ -128,7 +159,8 @@ impl Child {
             Kind::Held => Err(failed(FailureKind::Blocked).because(held_by(&answer.bytes))),
             Kind::Oversized => {
                 let most = self.bounds.answer;
-                Err(failed(FailureKind::Oversized).because(format!("an answer of more than {most} bytes")))
+                Err(failed(FailureKind::Oversized)
+                    .because(format!("an answer of more than {most} bytes")))
             }
         }
     }
@@ -154,7 +186,9 @@ impl Child {
 
 fn held_by(id: &[u8]) -> String {
     match id.first_chunk().map(|id| u32::from_le_bytes(*id)) {
-        Some(id) if id > 0 => format!("process {id} of an earlier start is still stuck in the same call"),
+        Some(id) if id > 0 => {
+            format!("process {id} of an earlier start is still stuck in the same call")
+        }
         _ => "a process of an earlier start is still stuck in the same call".to_owned(),
     }
 }
@@ -163,7 +197,8 @@ fn failed(kind: FailureKind) -> Failure {
     Failure::new(kind, "ask", "the child")
 }
 
-/// Large enough for most answers (a round of firmware readings, with its header), so that one call reads them.
+/// Large enough for most answers (a round of firmware readings, with its header), so that one call
+/// reads them.
 const FIRST_BYTES: usize = 2048;
 
 /// The pipes to a child process.
@@ -193,12 +228,21 @@ impl Pipe {
         fcntl(&questions, FcntlArg::F_SETFL(OFlag::O_NONBLOCK))?;
         fcntl(&answers, FcntlArg::F_SETFL(OFlag::O_NONBLOCK))?;
         let buffer = vec![0; FIRST_BYTES].into_boxed_slice();
-        Ok(Pipe { questions, answers, buffer, head: Vec::new(), bytes: Vec::new(), most })
+        Ok(Pipe {
+            questions,
+            answers,
+            buffer,
+            head: Vec::new(),
+            bytes: Vec::new(),
+            most,
+        })
     }
 
-    /// Writes a question. This does not wait: the pipe is empty after every answer, and a question fits into it.
+    /// Writes a question. This does not wait: the pipe is empty after every answer, and a question
+    /// fits into it.
     fn ask(&mut self, question: &[u8]) -> io::Result<()> {
-        self.questions.write_all(&frame::question(question, self.most))
+        self.questions
+            .write_all(&frame::question(question, self.most))
     }
 
     /// Waits for the answer, at most `timeout` after `begun`; `None` if it has not arrived by then.
@@ -225,14 +269,22 @@ impl Pipe {
             self.first()?;
         }
         fill(&mut self.answers, &mut self.head, ANSWER_HEAD)?;
-        let head = self.head.first_chunk().and_then(|head| frame::parse_answer_head(*head));
-        let (length, kind) = head.filter(|(length, _)| *length <= self.most).ok_or_else(invalid)?;
+        let head = self
+            .head
+            .first_chunk()
+            .and_then(|head| frame::parse_answer_head(*head));
+        let (length, kind) = head
+            .filter(|(length, _)| *length <= self.most)
+            .ok_or_else(invalid)?;
         fill(&mut self.answers, &mut self.bytes, length)?;
         if self.bytes.len() > length {
             return Err(invalid());
         }
         self.head.clear();
-        Ok(Answer { kind, bytes: std::mem::take(&mut self.bytes) })
+        Ok(Answer {
+            kind,
+            bytes: std::mem::take(&mut self.bytes),
+        })
     }
 
     /// Reads header and bytes with one call, which is enough for most answers.
@@ -250,7 +302,11 @@ fn fill(pipe: &mut ChildStdout, bytes: &mut Vec<u8>, length: usize) -> io::Resul
     let missing = length.saturating_sub(bytes.len());
     bytes.reserve_exact(missing);
     pipe.take(missing as u64).read_to_end(bytes)?;
-    if bytes.len() < length { Err(io::ErrorKind::UnexpectedEof.into()) } else { Ok(()) }
+    if bytes.len() < length {
+        Err(io::ErrorKind::UnexpectedEof.into())
+    } else {
+        Ok(())
+    }
 }
 
 /// Whether `pipe` has something to read within `timeout`.

@@ -1,5 +1,5 @@
-//! The child's end: answers the questions of the parent. A lock file keeps the child of a restarted program from making a call
-//! in which the old child still hangs.
+//! The child's end: answers the questions of the parent. A lock file keeps the child of a restarted
+//! program from making a call in which the old child still hangs.
 
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, IoSlice, Read, Write};
@@ -19,28 +19,40 @@ const DESCRIPTORS: usize = 4096;
 /// See [`set_beside_service`].
 static BESIDE_SERVICE: AtomicBool = AtomicBool::new(false);
 
-/// Gives the children of this process other lock files than those of the service, whose children hold theirs as long as they run.
+/// Gives the children of this process other lock files than those of the service, whose children
+/// hold theirs as long as they run.
 pub fn set_beside_service() {
     BESIDE_SERVICE.store(true, Ordering::Relaxed);
 }
 
-/// The main loop of a child process: reads questions from standard input and writes answers to standard output, until the
-/// parent has ended. `answer` receives the question and the previous answer, whose memory it may reuse.
+/// The main loop of a child process: reads questions from standard input and writes answers to
+/// standard output, until the parent has ended. `answer` receives the question and the previous
+/// answer, whose memory it may reuse.
 ///
-/// First it closes every inherited file descriptor except the standard three: a listening socket in a child that hangs would
-/// keep the port in use. With `lock`, it takes that lock file before the first answer and keeps it. While another process holds
-/// the lock, every answer is `blocked` with the id of that process.
+/// First it closes every inherited file descriptor except the standard three: a listening socket in
+/// a child that hangs would keep the port in use. With `lock`, it takes that lock file before the
+/// first answer and keeps it. While another process holds the lock, every answer is `blocked` with
+/// the id of that process.
 ///
 /// # Errors
 /// A broken pipe, a question larger than 60 KiB, a lock file that cannot be opened, or no `/proc`.
-pub fn serve(lock: Option<&Path>, answer: impl FnMut(&[u8], Vec<u8>) -> Vec<u8>) -> Result<(), Failure> {
+pub fn serve(
+    lock: Option<&Path>,
+    answer: impl FnMut(&[u8], Vec<u8>) -> Vec<u8>,
+) -> Result<(), Failure> {
     close_inherited()?;
     // Without this, `ps` shows "exe" as the name.
     let _ = std::fs::write("/proc/self/comm", "gjallar-child");
-    let lock = lock.map(|path| Lock::open(path).map_err(|error| Failure::io("open", path, error))).transpose()?;
+    let lock = lock
+        .map(|path| Lock::open(path).map_err(|error| Failure::io("open", path, error)))
+        .transpose()?;
     let broken = |error| Failure::new(FailureKind::Lost, "serve", "the parent").because(error);
     // `Stdout` would search the binary answers for line feeds.
-    let mut answers = io::stdout().as_fd().try_clone_to_owned().map(File::from).map_err(broken)?;
+    let mut answers = io::stdout()
+        .as_fd()
+        .try_clone_to_owned()
+        .map(File::from)
+        .map_err(broken)?;
     dialogue(&mut io::stdin().lock(), &mut answers, lock, answer).map_err(broken)
 }
 
@@ -59,7 +71,11 @@ fn dialogue(
         }
         bytes = answer(&question, bytes);
         if bytes.len() > most {
-            send(answers, Kind::Oversized, &(bytes.len() as u64).to_le_bytes())?;
+            send(
+                answers,
+                Kind::Oversized,
+                &(bytes.len() as u64).to_le_bytes(),
+            )?;
         } else {
             send(answers, Kind::Answer, &bytes)?;
         }
@@ -67,7 +83,8 @@ fn dialogue(
     Ok(())
 }
 
-/// Reads the next question. Returns the largest accepted answer, or `None` when the parent has ended.
+/// Reads the next question. Returns the largest accepted answer, or `None` when the parent has
+/// ended.
 fn next(questions: &mut impl Read, question: &mut Vec<u8>) -> io::Result<Option<usize>> {
     let mut head = [0; QUESTION_HEAD];
     match questions.read_exact(&mut head) {
@@ -76,7 +93,10 @@ fn next(questions: &mut impl Read, question: &mut Vec<u8>) -> io::Result<Option<
     }
     let (length, most) = frame::question_head(head);
     if length > QUESTION_LIMIT {
-        return Err(io::Error::new(io::ErrorKind::InvalidData, format!("a question of {length} bytes")));
+        return Err(io::Error::new(
+            io::ErrorKind::InvalidData,
+            format!("a question of {length} bytes"),
+        ));
     }
     question.resize(length, 0);
     questions.read_exact(question)?;
@@ -101,16 +121,20 @@ fn send(answers: &mut impl Write, kind: Kind, bytes: &[u8]) -> io::Result<()> {
 /// Closes every file descriptor except standard input, output and error.
 fn close_inherited() -> Result<(), Failure> {
     let numbers = bounded::list(Path::new("/proc/self/fd"), DESCRIPTORS)?;
-    for descriptor in numbers.iter().filter_map(|number| number.parse::<i32>().ok()).filter(|number| *number > 2) {
+    for descriptor in numbers
+        .iter()
+        .filter_map(|number| number.parse::<i32>().ok())
+        .filter(|number| *number > 2)
+    {
         // The list contains the descriptor of the folder itself, which is closed already.
         let _ = nix::unistd::close(descriptor);
     }
     Ok(())
 }
 
-/// The arguments with which this program runs as a child process: its verb, the folder that it reads, and a lock file in the
-/// state folder `state`, which is created here. If it cannot or may not be created, the child runs without a lock, which is
-/// enough to print one page on a terminal.
+/// The arguments with which this program runs as a child process: its verb, the folder that it
+/// reads, and a lock file in the state folder `state`, which is created here. If it cannot or may
+/// not be created, the child runs without a lock, which is enough to print one page on a terminal.
 ///
 /// # Errors
 /// `malformed`: the name of a folder is not UTF-8.
@@ -118,17 +142,27 @@ pub fn arguments(verb: &str, folder: &Path, state: &Path) -> Result<Vec<String>,
     arguments_of(verb, verb, folder, state)
 }
 
-/// As [`arguments`], for one of several children with the same verb. Each `name` has a lock file of its own.
+/// As [`arguments`], for one of several children with the same verb. Each `name` has a lock file of
+/// its own.
 ///
 /// # Errors
 /// As [`arguments`].
-pub fn arguments_of(name: &str, verb: &str, folder: &Path, state: &Path) -> Result<Vec<String>, Failure> {
+pub fn arguments_of(
+    name: &str,
+    verb: &str,
+    folder: &Path,
+    state: &Path,
+) -> Result<Vec<String>, Failure> {
     let text = |path: &Path| {
         let malformed = || Failure::new(FailureKind::Malformed, "use", path.display().to_string());
         path.to_str().map(str::to_owned).ok_or_else(malformed)
     };
     let mut arguments = vec![verb.to_owned(), text(folder)?];
-    let ending = if BESIDE_SERVICE.load(Ordering::Relaxed) { "once.lock" } else { "lock" };
+    let ending = if BESIDE_SERVICE.load(Ordering::Relaxed) {
+        "once.lock"
+    } else {
+        "lock"
+    };
     let lock = state.join(format!("{name}.{ending}"));
     if is_read_only() && !lock.exists() {
         return Ok(arguments);
@@ -142,7 +176,8 @@ pub fn arguments_of(name: &str, verb: &str, folder: &Path, state: &Path) -> Resu
     Ok(arguments)
 }
 
-/// Parses the arguments that [`arguments`] made, without the verb: the folder, and the lock file if there is one.
+/// Parses the arguments that [`arguments`] made, without the verb: the folder, and the lock file if
+/// there is one.
 ///
 /// # Errors
 /// `malformed`: other arguments.
@@ -150,7 +185,11 @@ pub fn parse_arguments(arguments: &[String]) -> Result<(&Path, Option<&Path>), F
     match arguments {
         [folder] => Ok((folder.as_ref(), None)),
         [folder, lock] => Ok((folder.as_ref(), Some(lock.as_ref()))),
-        _ => Err(Failure::new(FailureKind::Malformed, "start", "a child process")),
+        _ => Err(Failure::new(
+            FailureKind::Malformed,
+            "start",
+            "a child process",
+        )),
     }
 }
 
@@ -164,8 +203,17 @@ struct Lock {
 
 impl Lock {
     fn open(path: &Path) -> io::Result<Lock> {
-        let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(path)?;
-        Ok(Lock { path: path.to_owned(), file, held: false })
+        let file = OpenOptions::new()
+            .write(true)
+            .create(true)
+            .truncate(false)
+            .mode(0o600)
+            .open(path)?;
+        Ok(Lock {
+            path: path.to_owned(),
+            file,
+            held: false,
+        })
     }
 
     /// Takes the lock if it is free, and writes the id of this process into the file.
@@ -183,7 +231,10 @@ impl Lock {
         }
         self.held = true;
         // The lock does not need the id; it is for the error message of another process.
-        let _ = self.file.set_len(0).and_then(|()| writeln!(self.file, "{}", std::process::id()));
+        let _ = self
+            .file
+            .set_len(0)
+            .and_then(|()| writeln!(self.file, "{}", std::process::id()));
         Ok(())
     }
 
@@ -202,7 +253,13 @@ mod tests {
         let mut questions = frame::question(b"abc", 3);
         questions.extend(frame::question(b"abcd", 3));
         let mut answers = Vec::new();
-        dialogue(&mut questions.as_slice(), &mut answers, None, |question, _| question.to_ascii_uppercase()).unwrap();
+        dialogue(
+            &mut questions.as_slice(),
+            &mut answers,
+            None,
+            |question, _| question.to_ascii_uppercase(),
+        )
+        .unwrap();
         assert_eq!(answers, b"\x03\0\0\0\0ABC\x08\0\0\0\x02\x04\0\0\0\0\0\0\0");
     }
 
@@ -211,7 +268,15 @@ mod tests {
         let whole = frame::question(b"abc", 3);
         let mut answers = Vec::new();
         let unreached = |_: &[u8], _| -> Vec<u8> { panic!("no complete question was sent") };
-        assert!(dialogue(&mut &whole[..whole.len() - 1], &mut answers, None, unreached).is_err());
+        assert!(
+            dialogue(
+                &mut &whole[..whole.len() - 1],
+                &mut answers,
+                None,
+                unreached
+            )
+            .is_err()
+        );
         let huge = [0xff; QUESTION_HEAD];
         assert!(dialogue(&mut huge.as_slice(), &mut answers, None, unreached).is_err());
         assert_eq!(answers, b"");

@@ -6,7 +6,8 @@ use serde::de::{self, Expected, Unexpected};
 
 use super::tree::Node;
 
-/// In the message of a value's type, this stands for its key, so that the message can show the corrected line.
+/// In the message of a value's type, this stands for its key, so that the message can show the
+/// corrected line.
 pub const KEY: &str = "{key}";
 
 /// A name less similar than this is not suggested (Jaro-Winkler similarity, 0 to 1).
@@ -27,7 +28,11 @@ impl Mistake {
     pub(super) fn at(mut self, node: &Node, path: &str, key: &str) -> Mistake {
         if self.place.is_none() {
             self.what = self.what.replace(KEY, key);
-            for secret in node.text.split([' ', ',']).filter(|word| may_be_secret(word)) {
+            for secret in node
+                .text
+                .split([' ', ','])
+                .filter(|word| may_be_secret(word))
+            {
                 self.what = self.what.replace(secret, "URL");
             }
             self.place = Some((node.id, path.to_owned()));
@@ -40,23 +45,44 @@ impl Mistake {
     }
 
     fn unknown(what: &str, name: &str, known: &[&str]) -> Mistake {
-        let hint = nearest(name, known).map(|nearest| format!("; did you mean `{nearest}`?")).unwrap_or_default();
-        let list = known.iter().map(|key| format!("`{key}`")).collect::<Vec<_>>().join(", ");
-        let list = if known.is_empty() { "nothing may stand here".to_owned() } else { format!("known here: {list}") };
-        Mistake { what: format!("unknown {what} `{name}`"), advice: format!("{hint} ({list})"), place: None }
+        let hint = nearest(name, known)
+            .map(|nearest| format!("; did you mean `{nearest}`?"))
+            .unwrap_or_default();
+        let list = known
+            .iter()
+            .map(|key| format!("`{key}`"))
+            .collect::<Vec<_>>()
+            .join(", ");
+        let list = if known.is_empty() {
+            "nothing may stand here".to_owned()
+        } else {
+            format!("known here: {list}")
+        };
+        Mistake {
+            what: format!("unknown {what} `{name}`"),
+            advice: format!("{hint} ({list})"),
+            place: None,
+        }
     }
 }
 
 /// Whether this is a URL with more than a host and a port.
 pub(super) fn may_be_secret(word: &str) -> bool {
-    word.split_once("://").is_some_and(|(_, rest)| rest.trim_end_matches('/').contains(['@', '/', '?']))
+    word.split_once("://")
+        .is_some_and(|(_, rest)| rest.trim_end_matches('/').contains(['@', '/', '?']))
 }
 
 /// The known name that was probably meant.
 #[must_use]
 pub fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
-    let name: String = name.chars().take(200).flat_map(char::to_lowercase).collect();
-    let alike = known.iter().map(|key| (strsim::jaro_winkler(&name, &key.to_lowercase()), *key));
+    let name: String = name
+        .chars()
+        .take(200)
+        .flat_map(char::to_lowercase)
+        .collect();
+    let alike = known
+        .iter()
+        .map(|key| (strsim::jaro_winkler(&name, &key.to_lowercase()), *key));
     alike
         .filter(|(alike, _)| *alike >= MIN_SIMILARITY)
         .max_by(|one, other| one.0.total_cmp(&other.0))
@@ -66,7 +92,9 @@ pub fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
 impl fmt::Display for Mistake {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.place {
-            Some((_, path)) if !path.is_empty() => write!(out, "{} in `{path}`{}", self.what, self.advice),
+            Some((_, path)) if !path.is_empty() => {
+                write!(out, "{} in `{path}`{}", self.what, self.advice)
+            }
             _ => write!(out, "{}{}", self.what, self.advice),
         }
     }
@@ -74,17 +102,27 @@ impl fmt::Display for Mistake {
 
 impl de::Error for Mistake {
     fn custom<T: fmt::Display>(message: T) -> Mistake {
-        Mistake { what: message.to_string(), advice: String::new(), place: None }
+        Mistake {
+            what: message.to_string(),
+            advice: String::new(),
+            place: None,
+        }
     }
 
     fn invalid_type(found: Unexpected<'_>, expected: &dyn Expected) -> Mistake {
         let expected = match expected.to_string() {
             text if text.starts_with("struct ") || text == "a map" => "keys with values".to_owned(),
             text if text == "a boolean" => "`true` or `false`".to_owned(),
-            text if text.trim_start_matches("a nonzero ").trim_end_matches(char::is_numeric) == "u" => {
+            text if text
+                .trim_start_matches("a nonzero ")
+                .trim_end_matches(char::is_numeric)
+                == "u" =>
+            {
                 "a whole number".to_owned()
             }
-            text => text.replace("a sequence", "a list").replace("usize", "a whole number"),
+            text => text
+                .replace("a sequence", "a list")
+                .replace("usize", "a whole number"),
         };
         let found = match found {
             Unexpected::Unit => "no value".to_owned(),

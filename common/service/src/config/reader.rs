@@ -1,18 +1,26 @@
 //! Gives the values of a file to the types that want them, in every form that has one meaning.
 //!
-//! Keys and words are compared without case, `-` and `_`. One value may stand for a list, `yes` for `true`, and a number may be in
-//! quotes. `<<` takes the keys of another map.
+//! Keys and words are compared without case, `-` and `_`. One value may stand for a list, `yes` for
+//! `true`, and a number may be in quotes. `<<` takes the keys of another map.
 
 use std::collections::BTreeSet;
 
-use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, Error as _, IntoDeserializer, Unexpected, Visitor};
+use serde::de::{
+    DeserializeOwned, DeserializeSeed, Deserializer, Error as _, IntoDeserializer, Unexpected,
+    Visitor,
+};
 use serde::forward_to_deserialize_any;
 
 use super::mistake::{KEY, Mistake};
 use super::tree::{Node, Value};
 
 pub(super) fn read<T: DeserializeOwned>(root: &Node) -> Result<T, Mistake> {
-    T::deserialize(Reader { node: root, path: String::new(), key: "", text: &root.text })
+    T::deserialize(Reader {
+        node: root,
+        path: String::new(),
+        key: "",
+        text: &root.text,
+    })
 }
 
 #[derive(Clone)]
@@ -28,9 +36,15 @@ struct Reader<'a> {
 
 /// The known word that is meant by `word`, or else `word`.
 fn spelt<'a>(word: &'a str, known: &[&'static str]) -> &'a str {
-    let letters = |word: &'a str| word.chars().filter(|letter| !"-_ ".contains(*letter)).flat_map(char::to_lowercase);
+    let letters = |word: &'a str| {
+        word.chars()
+            .filter(|letter| !"-_ ".contains(*letter))
+            .flat_map(char::to_lowercase)
+    };
     let exact = known.iter().find(|one| **one == word);
-    exact.or_else(|| known.iter().find(|one| letters(one).eq(letters(word)))).map_or(word, |one| one)
+    exact
+        .or_else(|| known.iter().find(|one| letters(one).eq(letters(word))))
+        .map_or(word, |one| one)
 }
 
 impl<'a> Reader<'a> {
@@ -43,7 +57,12 @@ impl<'a> Reader<'a> {
     }
 
     fn below(&self, node: &'a Node, path: String) -> Reader<'a> {
-        Reader { node, path, key: self.key, text: &node.text }
+        Reader {
+            node,
+            path,
+            key: self.key,
+            text: &node.text,
+        }
     }
 
     /// The keys with their values, and then those that only `<<` gives.
@@ -55,7 +74,10 @@ impl<'a> Reader<'a> {
         };
         let (mut own, mut merged, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
         for (key, value) in entries {
-            let name = Reader { text: spelt(&key.text, known), ..self.below(key, self.path.clone()) };
+            let name = Reader {
+                text: spelt(&key.text, known),
+                ..self.below(key, self.path.clone())
+            };
             if !seen.insert(name.text) {
                 return name.refuse(format!("key given twice: `{}`", name.text));
             }
@@ -65,32 +87,59 @@ impl<'a> Reader<'a> {
                 _ => {
                     let dot = if self.path.is_empty() { "" } else { "." };
                     let path = format!("{}{dot}{}", self.path, key.text);
-                    own.push((name, Reader { key: &key.text, ..self.below(value, path) }));
+                    own.push((
+                        name,
+                        Reader {
+                            key: &key.text,
+                            ..self.below(value, path)
+                        },
+                    ));
                 }
             }
         }
         for map in merged {
             let entries = self.below(map, self.path.clone()).entries(known)?;
-            own.extend(entries.into_iter().filter(|(name, _)| seen.insert(name.text)));
+            own.extend(
+                entries
+                    .into_iter()
+                    .filter(|(name, _)| seen.insert(name.text)),
+            );
         }
         Ok(own)
     }
 
     /// A text in place of keys is not repeated, because it may be a secret.
     fn without_keys(&self, known: &[&'static str]) -> String {
-        let first = self.text.split_once([':', '=']).map(|(first, _)| spelt(first.trim(), known));
-        let found = match (&self.node.value, first.filter(|first| known.contains(first))) {
-            (_, Some(key)) => return format!("a key needs a colon and a space before its value, as in `{key}: …`"),
+        let first = self
+            .text
+            .split_once([':', '='])
+            .map(|(first, _)| spelt(first.trim(), known));
+        let found = match (
+            &self.node.value,
+            first.filter(|first| known.contains(first)),
+        ) {
+            (_, Some(key)) => {
+                return format!(
+                    "a key needs a colon and a space before its value, as in `{key}: …`"
+                );
+            }
             (Value::List(_), _) => "list",
             _ => "a single value",
         };
-        let example = known.first().map(|key| format!(", such as `{key}: …`")).unwrap_or_default();
+        let example = known
+            .first()
+            .map(|key| format!(", such as `{key}: …`"))
+            .unwrap_or_default();
         format!("invalid type: {found}, expected keys with values{example}")
     }
 
     /// The items of a list, or the one value that stands for it.
     fn items(&self) -> Result<Vec<Reader<'a>>, Mistake> {
-        let words: Vec<&str> = self.text.split([' ', ',', ';', '\n']).filter(|word| !word.is_empty()).collect();
+        let words: Vec<&str> = self
+            .text
+            .split([' ', ',', ';', '\n'])
+            .filter(|word| !word.is_empty())
+            .collect();
         match &self.node.value {
             Value::List(items) => Ok(items
                 .iter()
@@ -99,7 +148,9 @@ impl<'a> Reader<'a> {
                 .collect()),
             Value::Null => Ok(Vec::new()),
             Value::Text if words.is_empty() => Ok(Vec::new()),
-            Value::Text if self.text.starts_with('-') => self.refuse("an item of a list needs a space after its `-`"),
+            Value::Text if self.text.starts_with('-') => {
+                self.refuse("an item of a list needs a space after its `-`")
+            }
             Value::Text if words.len() > 1 => self.refuse(format!(
                 "this may be one value or several; write `{KEY}: [{}]` or `{KEY}: [{:?}]`",
                 words.join(", "),
@@ -109,9 +160,16 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn keys<'de, V: Visitor<'de>>(self, known: &[&'static str], visitor: V) -> Result<V::Value, Mistake> {
+    fn keys<'de, V: Visitor<'de>>(
+        self,
+        known: &[&'static str],
+        visitor: V,
+    ) -> Result<V::Value, Mistake> {
         let entries = self.entries(known)?.into_iter();
-        self.placed(visitor.visit_map(Entries { entries, value: None }))
+        self.placed(visitor.visit_map(Entries {
+            entries,
+            value: None,
+        }))
     }
 }
 
@@ -124,14 +182,22 @@ struct Entries<'a> {
 impl<'de> serde::de::MapAccess<'de> for Entries<'_> {
     type Error = Mistake;
 
-    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Mistake> {
-        let Some((key, value)) = self.entries.next() else { return Ok(None) };
+    fn next_key_seed<K: DeserializeSeed<'de>>(
+        &mut self,
+        seed: K,
+    ) -> Result<Option<K::Value>, Mistake> {
+        let Some((key, value)) = self.entries.next() else {
+            return Ok(None);
+        };
         self.value = Some(value);
         key.placed(seed.deserialize(key.clone())).map(Some)
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Mistake> {
-        let value = self.value.take().ok_or_else(|| Mistake::custom("a value without a key"))?;
+        let value = self
+            .value
+            .take()
+            .ok_or_else(|| Mistake::custom("a value without a key"))?;
         value.placed(seed.deserialize(value.clone()))
     }
 }
@@ -141,8 +207,14 @@ struct Items<'a>(std::vec::IntoIter<Reader<'a>>);
 impl<'de> serde::de::SeqAccess<'de> for Items<'_> {
     type Error = Mistake;
 
-    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Mistake> {
-        self.0.next().map(|item| item.placed(seed.deserialize(item.clone()))).transpose()
+    fn next_element_seed<T: DeserializeSeed<'de>>(
+        &mut self,
+        seed: T,
+    ) -> Result<Option<T::Value>, Mistake> {
+        self.0
+            .next()
+            .map(|item| item.placed(seed.deserialize(item.clone())))
+            .transpose()
     }
 }
 
@@ -177,8 +249,14 @@ impl<'de> Deserializer<'de> for Reader<'_> {
     fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Mistake> {
         const QUOTES: [char; 5] = ['“', '”', '„', '‘', '’'];
         match self.node.value {
-            Value::List(_) => self.placed(Err(Mistake::invalid_type(Unexpected::Seq, &"a single value"))),
-            Value::Map(_) => self.placed(Err(Mistake::invalid_type(Unexpected::Map, &"a single value"))),
+            Value::List(_) => self.placed(Err(Mistake::invalid_type(
+                Unexpected::Seq,
+                &"a single value",
+            ))),
+            Value::Map(_) => self.placed(Err(Mistake::invalid_type(
+                Unexpected::Map,
+                &"a single value",
+            ))),
             _ if self.text.starts_with(QUOTES) && self.text.ends_with(QUOTES) => {
                 self.refuse("YAML does not know typographic quotes, replace them by `\"`")
             }
@@ -203,10 +281,18 @@ impl<'de> Deserializer<'de> for Reader<'_> {
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Mistake> {
-        if matches!(self.node.value, Value::Null) { visitor.visit_none() } else { visitor.visit_some(self) }
+        if matches!(self.node.value, Value::Null) {
+            visitor.visit_none()
+        } else {
+            visitor.visit_some(self)
+        }
     }
 
-    fn deserialize_newtype_struct<V: Visitor<'de>>(self, _: &str, visitor: V) -> Result<V::Value, Mistake> {
+    fn deserialize_newtype_struct<V: Visitor<'de>>(
+        self,
+        _: &str,
+        visitor: V,
+    ) -> Result<V::Value, Mistake> {
         visitor.visit_newtype_struct(self)
     }
 

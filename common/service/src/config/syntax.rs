@@ -5,31 +5,59 @@ use super::tree;
 
 /// The line, from 1, and the sentence.
 pub(super) fn explain(text: &str, error: &yaml_serde::Error) -> (usize, String) {
-    let (line, message) = (error.location().map_or(1, |place| place.line()), error.to_string());
+    let (line, message) = (
+        error.location().map_or(1, |place| place.line()),
+        error.to_string(),
+    );
     let written = text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
     if written.trim_start_matches(' ').starts_with('\t') {
-        return (line, "YAML does not allow tabs for indentation, use spaces".to_owned());
+        return (
+            line,
+            "YAML does not allow tabs for indentation, use spaces".to_owned(),
+        );
     }
     if message.contains("more than one document") {
-        let second = (1..).zip(text.lines()).filter(|(_, line)| line.starts_with("---")).last();
-        return (second.map_or(1, |(line, _)| line), "`---` begins a second document, remove the line".to_owned());
+        let second = (1..)
+            .zip(text.lines())
+            .filter(|(_, line)| line.starts_with("---"))
+            .last();
+        return (
+            second.map_or(1, |(line, _)| line),
+            "`---` begins a second document, remove the line".to_owned(),
+        );
     }
     let near = [line, line.saturating_sub(1)];
     copied_from_a_page(text)
-        .or_else(|| near.into_iter().find_map(|line| Some((line, corrected(text, line)?))))
-        .unwrap_or_else(|| (line, message.rsplit_once(" at line ").map_or(&*message, |(start, _)| start).to_owned()))
+        .or_else(|| {
+            near.into_iter()
+                .find_map(|line| Some((line, corrected(text, line)?)))
+        })
+        .unwrap_or_else(|| {
+            (
+                line,
+                message
+                    .rsplit_once(" at line ")
+                    .map_or(&*message, |(start, _)| start)
+                    .to_owned(),
+            )
+        })
 }
 
-/// The line and the description of what a web page or a chat added to a file. The parser reports it elsewhere, or as a wrong value.
+/// The line and the description of what a web page or a chat added to a file. The parser reports it
+/// elsewhere, or as a wrong value.
 pub(super) fn copied_from_a_page(text: &str) -> Option<(usize, String)> {
     let added = |line: &str| match line {
-        _ if line.starts_with("```") => Some("``` belongs to the page from which this was copied, remove the line"),
+        _ if line.starts_with("```") => {
+            Some("``` belongs to the page from which this was copied, remove the line")
+        }
         _ if line.split('#').next()?.contains('\u{a0}') => {
             Some("this line has a non-breaking space, replace it by a normal one")
         }
         _ => None,
     };
-    (1..).zip(text.lines()).find_map(|(number, line)| Some((number, added(line)?.to_owned())))
+    (1..)
+        .zip(text.lines())
+        .find_map(|(number, line)| Some((number, added(line)?.to_owned())))
 }
 
 /// The cause and the corrected line, if the parser gets past line `number` with it.
@@ -37,29 +65,61 @@ fn corrected(text: &str, number: usize) -> Option<String> {
     let written = text.lines().nth(number.checked_sub(1)?)?;
     let written = written.split(" #").next()?.trim_end();
     let helps = |line: &String| {
-        let lines = (1..).zip(text.lines()).map(|(at, old)| if at == number { line } else { old });
+        let lines = (1..)
+            .zip(text.lines())
+            .map(|(at, old)| if at == number { line } else { old });
         let error = tree::read(&lines.collect::<Vec<_>>().join("\n")).err();
-        error.is_none_or(|error| error.location().is_some_and(|place| place.line() > number + 1))
+        error.is_none_or(|error| {
+            error
+                .location()
+                .is_some_and(|place| place.line() > number + 1)
+        })
     };
-    let (cause, line) = [spaced(written), quoted(written)].into_iter().flatten().find(|(_, line)| helps(line))?;
-    let is_secret = may_be_secret(&line) || ["password", "token"].iter().any(|word| line.to_lowercase().contains(word));
-    Some(if is_secret { cause.to_owned() } else { format!("{cause}; write `{}`", line.trim()) })
+    let (cause, line) = [spaced(written), quoted(written)]
+        .into_iter()
+        .flatten()
+        .find(|(_, line)| helps(line))?;
+    let is_secret = may_be_secret(&line)
+        || ["password", "token"]
+            .iter()
+            .any(|word| line.to_lowercase().contains(word));
+    Some(if is_secret {
+        cause.to_owned()
+    } else {
+        format!("{cause}; write `{}`", line.trim())
+    })
 }
 
 fn spaced(line: &str) -> Option<(&'static str, String)> {
-    let (key, value) = line.split_once([':', '=']).filter(|_| !line.contains(": ") && !line.ends_with(':'))?;
-    Some(("a key needs a colon and a space before its value", format!("{}: {}", key.trim_end(), value.trim_start())))
+    let (key, value) = line
+        .split_once([':', '='])
+        .filter(|_| !line.contains(": ") && !line.ends_with(':'))?;
+    Some((
+        "a key needs a colon and a space before its value",
+        format!("{}: {}", key.trim_end(), value.trim_start()),
+    ))
 }
 
 fn quoted(line: &str) -> Option<(&'static str, String)> {
-    let start = if line.trim_start().starts_with("- ") && !line.contains(": ") { "- " } else { ": " };
+    let start = if line.trim_start().starts_with("- ") && !line.contains(": ") {
+        "- "
+    } else {
+        ": "
+    };
     let (key, value) = line.split_once(start)?;
     let quote = |text: &str| match text.trim() {
         text if text.starts_with(['"', '\'']) => text.to_owned(),
         text => format!("'{}'", text.replace('\'', "''")),
     };
     let value = match value.trim().strip_prefix('[') {
-        Some(list) => format!("[{}]", list.strip_suffix(']')?.split(',').map(quote).collect::<Vec<_>>().join(", ")),
+        Some(list) => format!(
+            "[{}]",
+            list.strip_suffix(']')?
+                .split(',')
+                .map(quote)
+                .collect::<Vec<_>>()
+                .join(", ")
+        ),
         None if value.trim().starts_with('{') => return None,
         None => quote(value),
     };

@@ -37,7 +37,11 @@ enum Level {
 
 impl Default for Config {
     fn default() -> Config {
-        Config { listen: vec![":9134".into()], zfs: Zfs::default(), level: Level::Info }
+        Config {
+            listen: vec![":9134".into()],
+            zfs: Zfs::default(),
+            level: Level::Info,
+        }
     }
 }
 
@@ -58,8 +62,19 @@ fn refused(text: &str) -> String {
 
 #[test]
 fn an_empty_file_gives_the_defaults() {
-    for text in ["", "\n", "---\n", "# nothing\n\n   # yet\n", "{}", "zfs: {}\n"] {
-        assert_eq!(parse::<Config>("c.yaml", text).unwrap(), Config::default(), "{text:?}");
+    for text in [
+        "",
+        "\n",
+        "---\n",
+        "# nothing\n\n   # yet\n",
+        "{}",
+        "zfs: {}\n",
+    ] {
+        assert_eq!(
+            parse::<Config>("c.yaml", text).unwrap(),
+            Config::default(),
+            "{text:?}"
+        );
     }
 }
 
@@ -68,7 +83,13 @@ fn every_kind_of_value_is_read() {
     let text = "listen: ['[::1]:9134']\nlevel: debug\n\
                 zfs:\n  interval: 90s\n  stale_after: 1h30m\n  answer: 64KiB\n  pools:\n  - name: tank\n";
     let config: Config = parse("c.yaml", text).unwrap();
-    assert_eq!((config.zfs.interval.get().as_secs(), config.zfs.stale_after.get().as_secs()), (90, 5400));
+    assert_eq!(
+        (
+            config.zfs.interval.get().as_secs(),
+            config.zfs.stale_after.get().as_secs()
+        ),
+        (90, 5400)
+    );
     assert_eq!(config.zfs.answer.get(), 65_536);
     assert_eq!((config.level, config.zfs.pools.len()), (Level::Debug, 1));
 }
@@ -76,7 +97,10 @@ fn every_kind_of_value_is_read() {
 #[test]
 fn every_mistake_has_its_message() {
     let cases = [
-        ("lisen: []\n", "c.yaml:1: unknown key `lisen`; did you mean `listen`? (known here: `listen`, `zfs`, `level`)"),
+        (
+            "lisen: []\n",
+            "c.yaml:1: unknown key `lisen`; did you mean `listen`? (known here: `listen`, `zfs`, `level`)",
+        ),
         (
             "listen: []\nzfs:\n  intreval: 5s\n",
             "c.yaml:3: unknown key `intreval` in `zfs`; did you mean `interval`? \
@@ -86,8 +110,14 @@ fn every_mistake_has_its_message() {
             "zfs:\n  pools:\n  - name: a\n  - nome: b\n",
             "c.yaml:4: unknown key `nome` in `zfs.pools[1]`; did you mean `name`? (known here: `name`)",
         ),
-        ("zzz: 1\n", "c.yaml:1: unknown key `zzz` (known here: `listen`, `zfs`, `level`)"),
-        ("zfs:\n  pools:\n  - {}\n", "c.yaml:3: missing key `name` in `zfs.pools[0]`"),
+        (
+            "zzz: 1\n",
+            "c.yaml:1: unknown key `zzz` (known here: `listen`, `zfs`, `level`)",
+        ),
+        (
+            "zfs:\n  pools:\n  - {}\n",
+            "c.yaml:3: missing key `name` in `zfs.pools[0]`",
+        ),
         (
             "level: debgu\n",
             "c.yaml:1: unknown value `debgu` in `level`; did you mean `debug`? (known here: `info`, `debug`)",
@@ -96,9 +126,18 @@ fn every_mistake_has_its_message() {
             "zfs:\n  interval: 30\n",
             "c.yaml:2: `30` has no unit; write `interval: 30s`, `30m`, `30h` or `30d` in `zfs.interval`",
         ),
-        ("zfs:\n  interval: soon\n", "c.yaml:2: `soon` is not a time such as `90s`, `5m` or `1h30m` in `zfs.interval`"),
-        ("zfs:\n  interval: 2h\n", "c.yaml:2: `2h` is outside 1s to 1h in `zfs.interval`"),
-        ("zfs:\n  answer: 2GiB\n", "c.yaml:2: `2GiB` is outside 1KiB to 1MiB in `zfs.answer`"),
+        (
+            "zfs:\n  interval: soon\n",
+            "c.yaml:2: `soon` is not a time such as `90s`, `5m` or `1h30m` in `zfs.interval`",
+        ),
+        (
+            "zfs:\n  interval: 2h\n",
+            "c.yaml:2: `2h` is outside 1s to 1h in `zfs.interval`",
+        ),
+        (
+            "zfs:\n  answer: 2GiB\n",
+            "c.yaml:2: `2GiB` is outside 1KiB to 1MiB in `zfs.answer`",
+        ),
         (
             "zfs:\n  interval:\n",
             "c.yaml:2: an empty value is not a time such as `90s`, `5m` or `1h30m` in `zfs.interval`",
@@ -107,8 +146,14 @@ fn every_mistake_has_its_message() {
             "zfs: 5\n",
             "c.yaml:1: invalid type: a single value, expected keys with values, such as `interval: …` in `zfs`",
         ),
-        ("- a\n", "c.yaml:1: invalid type: list, expected keys with values, such as `listen: …`"),
-        ("level: info\nlevel: debug\n", "c.yaml:2: key given twice: `level`"),
+        (
+            "- a\n",
+            "c.yaml:1: invalid type: list, expected keys with values, such as `listen: …`",
+        ),
+        (
+            "level: info\nlevel: debug\n",
+            "c.yaml:2: key given twice: `level`",
+        ),
     ];
     for (text, expected) in cases {
         assert_eq!(refused(text), expected, "{text}");
@@ -117,44 +162,94 @@ fn every_mistake_has_its_message() {
 
 #[test]
 fn values_keep_the_text_that_was_typed() {
-    let config: Config =
-        parse("c.yaml", "listen: [1.10, 0x1f, 007, no, 1e3]\nzfs: {pools: {name: 1.50}}\nlevel: DEBUG").unwrap();
+    let config: Config = parse(
+        "c.yaml",
+        "listen: [1.10, 0x1f, 007, no, 1e3]\nzfs: {pools: {name: 1.50}}\nlevel: DEBUG",
+    )
+    .unwrap();
     assert_eq!(config.listen, ["1.10", "0x1f", "007", "no", "1e3"]);
-    assert_eq!((config.zfs.pools, config.level), (vec![Pool { name: "1.50".into() }], Level::Debug));
+    assert_eq!(
+        (config.zfs.pools, config.level),
+        (
+            vec![Pool {
+                name: "1.50".into()
+            }],
+            Level::Debug
+        )
+    );
 }
 
 #[test]
 fn own_keys_win_over_merged_ones() {
     let text = "a: &a {interval: 5s, stale-after: 1m}\nb: {<<: *a, stale_after: 2m}\n";
     let all: std::collections::BTreeMap<String, Zfs> = parse("c.yaml", text).unwrap();
-    assert_eq!((all["b"].interval.get().as_secs(), all["b"].stale_after.get().as_secs()), (5, 120));
+    assert_eq!(
+        (
+            all["b"].interval.get().as_secs(),
+            all["b"].stale_after.get().as_secs()
+        ),
+        (5, 120)
+    );
     let twice = parse::<std::collections::BTreeMap<String, Zfs>>("c.yaml", "a: {}\nb: {}\na: {}\n");
-    assert_eq!(twice.unwrap_err().to_string(), "c.yaml:3: key given twice: `a`");
+    assert_eq!(
+        twice.unwrap_err().to_string(),
+        "c.yaml:3: key given twice: `a`"
+    );
 }
 
 #[test]
 fn what_could_be_misread_gets_its_cause() {
     for (text, line, cause) in [
-        ("listen: a, b", 1, "write `listen: [a, b]` or `listen: [\"a, b\"]`"),
+        (
+            "listen: a, b",
+            1,
+            "write `listen: [a, b]` or `listen: [\"a, b\"]`",
+        ),
         ("listen:\n  -a\n  -b", 2, "needs a space after its `-`"),
-        ("level: info\nlisten: */30 * * * *", 2, "write `listen: '*/30 * * * *'`"),
-        ("listen: [*.sql, b] # dumps", 1, "write `listen: ['*.sql', 'b']`"),
+        (
+            "level: info\nlisten: */30 * * * *",
+            2,
+            "write `listen: '*/30 * * * *'`",
+        ),
+        (
+            "listen: [*.sql, b] # dumps",
+            1,
+            "write `listen: ['*.sql', 'b']`",
+        ),
         ("listen:\n  - !important", 2, "write `- '!important'`"),
         ("listen: [“a”]", 1, "typographic quotes"),
         ("zfs:\n  interval:5s", 2, "as in `interval: …`"),
-        ("zfs:\n  interval:5s\n  stale_after: 1m", 2, "write `interval: 5s`"),
-        ("zfs:\n  stale_after: 1m\n  stale-after: 2m", 3, "key given twice: `stale_after`"),
+        (
+            "zfs:\n  interval:5s\n  stale_after: 1m",
+            2,
+            "write `interval: 5s`",
+        ),
+        (
+            "zfs:\n  stale_after: 1m\n  stale-after: 2m",
+            3,
+            "key given twice: `stale_after`",
+        ),
         ("zfs:\n  answer: 1M", 2, "write `answer: 1MiB` or `1MB`"),
         ("level: info\n---\nzfs: {}", 2, "second document"),
     ] {
         let message = refused(text);
-        assert!(message.starts_with(&format!("c.yaml:{line}: ")) && message.contains(cause), "{message}");
+        assert!(
+            message.starts_with(&format!("c.yaml:{line}: ")) && message.contains(cause),
+            "{message}"
+        );
     }
 }
 
 #[test]
 fn no_message_repeats_a_url_that_may_be_a_secret() {
-    for text in ["zfs: URL", "level: URL", "listen: URL, URL", "listen: *URL", "zfs: {interval: URL}", "URL: 1"] {
+    for text in [
+        "zfs: URL",
+        "level: URL",
+        "listen: URL, URL",
+        "listen: *URL",
+        "zfs: {interval: URL}",
+        "URL: 1",
+    ] {
         let message = refused(&text.replace("URL", "https://example.org/hook/planted"));
         assert!(!message.contains("planted"), "{message}");
     }
@@ -165,17 +260,34 @@ fn the_schema_has_every_key_and_its_other_forms() {
     let schema: serde_json::Value = serde_json::from_str(&schema::<Config>("test")).unwrap();
     let zfs = &schema["properties"]["zfs"];
     assert_eq!(zfs["additionalProperties"], false);
-    assert_eq!(zfs["properties"]["interval"]["title"], "a time from 1s to 1h");
+    assert_eq!(
+        zfs["properties"]["interval"]["title"],
+        "a time from 1s to 1h"
+    );
     assert_eq!(zfs["patternProperties"]["^(stale-after)$"], true);
-    assert_eq!(zfs["properties"]["pools"]["anyOf"][1]["required"][0], "name");
+    assert_eq!(
+        zfs["properties"]["pools"]["anyOf"][1]["required"][0],
+        "name"
+    );
 }
 
 #[test]
 fn a_tab_in_the_indentation_is_reported() {
-    for text in ["zfs:\n\tinterval: 5s\n", "level: info\n\tzfs: {}\n", "zfs: {}\n \tlevel: info\n"] {
-        assert_eq!(refused(text), "c.yaml:2: YAML does not allow tabs for indentation, use spaces", "{text:?}");
+    for text in [
+        "zfs:\n\tinterval: 5s\n",
+        "level: info\n\tzfs: {}\n",
+        "zfs: {}\n \tlevel: info\n",
+    ] {
+        assert_eq!(
+            refused(text),
+            "c.yaml:2: YAML does not allow tabs for indentation, use spaces",
+            "{text:?}"
+        );
     }
-    assert!(refused("level: @info\n").ends_with("write `level: '@info'`"), "there is no tab to report");
+    assert!(
+        refused("level: @info\n").ends_with("write `level: '@info'`"),
+        "there is no tab to report"
+    );
 }
 
 #[test]
@@ -184,14 +296,20 @@ fn what_a_web_page_added_is_reported() {
     assert_eq!(refused("zfs:\n  interval:\u{a0}5s\nlevel: info\n"), space);
     let fence = "c.yaml:1: ``` belongs to the page from which this was copied, remove the line";
     assert_eq!(refused("```yaml\nlevel: info\n```\n"), fence);
-    assert!(parse::<Config>("c.yaml", "# 5\u{a0}s\nlevel: info\n").is_ok(), "comments may have any character");
+    assert!(
+        parse::<Config>("c.yaml", "# 5\u{a0}s\nlevel: info\n").is_ok(),
+        "comments may have any character"
+    );
 }
 
 #[test]
 fn invalid_yaml_is_reported_with_its_line() {
     let message = refused("listen: []\nzfs: {\n");
     assert!(message.starts_with("c.yaml:3: "), "{message}");
-    assert!(refused("# settings\rzzz: 1\r").contains("unknown key `zzz`"), "a carriage return ends a comment");
+    assert!(
+        refused("# settings\rzzz: 1\r").contains("unknown key `zzz`"),
+        "a carriage return ends a comment"
+    );
     let bomb = "a: &a [x,x,x,x,x,x,x,x,x]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]\nlisten: [*b,*b,*b,*b,*b,*b,*b,*b,*b]\n";
     assert!(parse::<Config>("c.yaml", bomb).is_err());
 }
@@ -199,8 +317,7 @@ fn invalid_yaml_is_reported_with_its_line() {
 #[test]
 fn an_unreadable_file_is_reported_with_its_path() {
     let error = load::<Config>(Path::new("/nowhere/c.yaml")).unwrap_err();
-    let expected =
-        "the configuration file cannot be read: read /nowhere/c.yaml: absent: No such file or directory (os error 2)";
+    let expected = "the configuration file cannot be read: read /nowhere/c.yaml: absent: No such file or directory (os error 2)";
     assert_eq!(chain(&error), expected);
 }
 

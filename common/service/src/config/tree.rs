@@ -1,7 +1,8 @@
 //! A YAML file as a tree that has each value as it was typed.
 //!
-//! The YAML library gives either the type of a value or its text (`1.10`, `0x1f`), and a line only with an error. So the text is read
-//! once for the shape, once for the texts, and after a mistake once more for its line.
+//! The YAML library gives either the type of a value or its text (`1.10`, `0x1f`), and a line only
+//! with an error. So the text is read once for the shape, once for the texts, and after a mistake
+//! once more for its line.
 
 use std::cell::Cell;
 use std::fmt;
@@ -37,14 +38,25 @@ pub(super) enum Value {
 
 pub(super) fn read(text: &str) -> Result<Node, Error> {
     let mut root = Shape(&Cell::new(0)).deserialize(yaml_serde::Deserializer::from_str(text))?;
-    Texts { node: &mut root, fail_at: None }.deserialize(yaml_serde::Deserializer::from_str(text))?;
+    Texts {
+        node: &mut root,
+        fail_at: None,
+    }
+    .deserialize(yaml_serde::Deserializer::from_str(text))?;
     Ok(root)
 }
 
 /// The line of a node, from 1.
 pub(super) fn line(text: &str, root: &mut Node, id: usize) -> usize {
-    let error = Texts { node: root, fail_at: Some(id) }.deserialize(yaml_serde::Deserializer::from_str(text)).err();
-    error.and_then(|error| error.location()).map_or(1, |place| place.line())
+    let error = Texts {
+        node: root,
+        fail_at: Some(id),
+    }
+    .deserialize(yaml_serde::Deserializer::from_str(text))
+    .err();
+    error
+        .and_then(|error| error.location())
+        .map_or(1, |place| place.line())
 }
 
 /// Reads a node without its text, and counts.
@@ -57,9 +69,15 @@ impl<'de> DeserializeSeed<'de> for Shape<'_> {
     fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<Node, D::Error> {
         let id = self.0.replace(self.0.get() + 1);
         if id >= MOST_NODES {
-            return Err(de::Error::custom(format!("the file has more than {MOST_NODES} keys and values")));
+            return Err(de::Error::custom(format!(
+                "the file has more than {MOST_NODES} keys and values"
+            )));
         }
-        Ok(Node { id, text: String::new(), value: input.deserialize_any(self)? })
+        Ok(Node {
+            id,
+            text: String::new(),
+            value: input.deserialize_any(self)?,
+        })
     }
 }
 
@@ -91,15 +109,21 @@ impl<'de> Visitor<'de> for Shape<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
-        std::iter::from_fn(|| items.next_element_seed(self).transpose()).collect::<Result<_, _>>().map(Value::List)
+        std::iter::from_fn(|| items.next_element_seed(self).transpose())
+            .collect::<Result<_, _>>()
+            .map(Value::List)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut keys: A) -> Result<Value, A::Error> {
-        std::iter::from_fn(|| keys.next_entry_seed(self, self).transpose()).collect::<Result<_, _>>().map(Value::Map)
+        std::iter::from_fn(|| keys.next_entry_seed(self, self).transpose())
+            .collect::<Result<_, _>>()
+            .map(Value::Map)
     }
 
     fn visit_enum<A: EnumAccess<'de>>(self, _: A) -> Result<Value, A::Error> {
-        Err(de::Error::custom("YAML takes a value that begins with `!` for a tag, and there are none here"))
+        Err(de::Error::custom(
+            "YAML takes a value that begins with `!` for a tag, and there are none here",
+        ))
     }
 }
 
@@ -134,14 +158,28 @@ impl<'de> Visitor<'de> for Texts<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut input: A) -> Result<(), A::Error> {
-        let (Value::List(items), fail_at) = (&mut self.node.value, self.fail_at) else { return Ok(()) };
-        items.iter_mut().try_for_each(|node| input.next_element_seed(Texts { node, fail_at }).map(drop))
+        let (Value::List(items), fail_at) = (&mut self.node.value, self.fail_at) else {
+            return Ok(());
+        };
+        items
+            .iter_mut()
+            .try_for_each(|node| input.next_element_seed(Texts { node, fail_at }).map(drop))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut input: A) -> Result<(), A::Error> {
-        let (Value::Map(entries), fail_at) = (&mut self.node.value, self.fail_at) else { return Ok(()) };
+        let (Value::Map(entries), fail_at) = (&mut self.node.value, self.fail_at) else {
+            return Ok(());
+        };
         entries.iter_mut().try_for_each(|(key, value)| {
-            input.next_entry_seed(Texts { node: key, fail_at }, Texts { node: value, fail_at }).map(drop)
+            input
+                .next_entry_seed(
+                    Texts { node: key, fail_at },
+                    Texts {
+                        node: value,
+                        fail_at,
+                    },
+                )
+                .map(drop)
         })
     }
 }

@@ -42,7 +42,10 @@ impl<const MIN: u64, const MAX: u64> fmt::Display for Span<MIN, MAX> {
 impl<'de, const MIN: u64, const MAX: u64> Deserialize<'de> for Span<MIN, MAX> {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
         let seconds = amounts::seconds(&String::deserialize(input)?);
-        seconds.and_then(|seconds| within(seconds, MIN, MAX, time_text)).map(Span).map_err(de::Error::custom)
+        seconds
+            .and_then(|seconds| within(seconds, MIN, MAX, time_text))
+            .map(Span)
+            .map_err(de::Error::custom)
     }
 }
 
@@ -87,7 +90,10 @@ impl<const MIN: u64, const MAX: u64> fmt::Display for Size<MIN, MAX> {
 impl<'de, const MIN: u64, const MAX: u64> Deserialize<'de> for Size<MIN, MAX> {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
         let bytes = amounts::bytes(&String::deserialize(input)?);
-        bytes.and_then(|bytes| within(bytes, MIN, MAX, size_text)).map(Size).map_err(de::Error::custom)
+        bytes
+            .and_then(|bytes| within(bytes, MIN, MAX, size_text))
+            .map(Size)
+            .map_err(de::Error::custom)
     }
 }
 
@@ -113,15 +119,25 @@ fn time_text(mut seconds: u64) -> String {
 }
 
 fn size_text(bytes: u64) -> String {
-    let exact = SIZES.iter().find(|(_, worth)| bytes >= *worth && bytes.is_multiple_of(*worth));
-    exact.map_or_else(|| bytes.to_string(), |(unit, worth)| format!("{}{unit}", bytes / worth))
+    let exact = SIZES
+        .iter()
+        .find(|(_, worth)| bytes >= *worth && bytes.is_multiple_of(*worth));
+    exact.map_or_else(
+        || bytes.to_string(),
+        |(unit, worth)| format!("{}{unit}", bytes / worth),
+    )
 }
 
 fn within(value: u64, min: u64, max: u64, text: fn(u64) -> String) -> Result<u64, String> {
     if (min..=max).contains(&value) {
         return Ok(value);
     }
-    Err(format!("`{}` is outside {} to {}", text(value), text(min), text(max)))
+    Err(format!(
+        "`{}` is outside {} to {}",
+        text(value),
+        text(min),
+        text(max)
+    ))
 }
 
 const fn clamp(value: u64, min: u64, max: u64) -> u64 {

@@ -17,7 +17,10 @@ impl TryFrom<String> for BaseUrl {
 
     fn try_from(written: String) -> Result<BaseUrl, String> {
         let text = written.trim();
-        let url = match (text.split_once("://"), text.split('/').next().and_then(host_and_port)) {
+        let url = match (
+            text.split_once("://"),
+            text.split('/').next().and_then(host_and_port),
+        ) {
             (Some((scheme, rest)), _) => format!("{}://{rest}", scheme.to_lowercase()),
             (None, Some((_, Some(443)))) => format!("https://{text}"),
             (None, Some((_, Some(_)))) => format!("http://{text}"),
@@ -51,7 +54,12 @@ impl BaseUrl {
     /// It is no URL.
     pub fn optional<'de, D: Deserializer<'de>>(input: D) -> Result<Option<String>, D::Error> {
         let text = Option::<String>::deserialize(input)?.filter(|text| !text.is_empty());
-        text.map(|text| BaseUrl::try_from(text).map(|url| url.0).map_err(serde::de::Error::custom)).transpose()
+        text.map(|text| {
+            BaseUrl::try_from(text)
+                .map(|url| url.0)
+                .map_err(serde::de::Error::custom)
+        })
+        .transpose()
     }
 
     /// The same for a list.
@@ -59,6 +67,9 @@ impl BaseUrl {
     /// # Errors
     /// One is no URL.
     pub fn list<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<String>, D::Error> {
-        Ok(Vec::<BaseUrl>::deserialize(input)?.into_iter().map(|url| url.0).collect())
+        Ok(Vec::<BaseUrl>::deserialize(input)?
+            .into_iter()
+            .map(|url| url.0)
+            .collect())
     }
 }

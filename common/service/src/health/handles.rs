@@ -59,8 +59,8 @@ impl SourceHandle {
         });
     }
 
-    /// An attempt that began at `at` failed after `took`. If it could not be made because an earlier call hangs (`blocked`),
-    /// the source is blocked since the first such attempt.
+    /// An attempt that began at `at` failed after `took`. If it could not be made because an
+    /// earlier call hangs (`blocked`), the source is blocked since the first such attempt.
     pub fn failed(&self, kind: FailureKind, at: Timestamp, took: Duration) {
         self.fail(kind, String::new(), at, took);
     }
@@ -72,7 +72,8 @@ impl SourceHandle {
 
     fn fail(&self, kind: FailureKind, error: String, at: Timestamp, took: Duration) {
         self.write(|row| {
-            let blocked_since = (kind == FailureKind::Blocked).then(|| row.blocked_since.unwrap_or(at));
+            let blocked_since =
+                (kind == FailureKind::Blocked).then(|| row.blocked_since.unwrap_or(at));
             (row.running, row.is_waiting) = (None, false);
             row.outcome = Some(Err(kind));
             row.took = Some(took);
@@ -82,8 +83,8 @@ impl SourceHandle {
         });
     }
 
-    /// An attempt that began at `since` has exceeded its deadline and still runs. The source is blocked until an attempt ends,
-    /// which counts as one error.
+    /// An attempt that began at `since` has exceeded its deadline and still runs. The source is
+    /// blocked until an attempt ends, which counts as one error.
     pub fn blocked_since(&self, since: Timestamp) {
         self.write(|row| {
             if row.blocked_since != Some(since) {
@@ -99,7 +100,9 @@ impl SourceHandle {
     /// Changes the row, and logs one line if that changes its state.
     fn write(&self, change: impl FnOnce(&mut Row)) {
         let mut table = self.health.lock();
-        let Some(row) = table.sources.get_mut(&self.key) else { return };
+        let Some(row) = table.sources.get_mut(&self.key) else {
+            return;
+        };
         let before = row.state(row.blocked_since);
         change(row);
         let (state, error) = (row.state(row.blocked_since), row.error.clone());
@@ -109,7 +112,9 @@ impl SourceHandle {
             (before, state) if before == state => {}
             (None, Some("ok")) => tracing::debug!(role, source, item, "source is up"),
             (_, Some("ok")) => tracing::info!(role, source, item, "source is up again"),
-            (_, Some(state)) => tracing::warn!(role, source, item, state, error, "cannot read source"),
+            (_, Some(state)) => {
+                tracing::warn!(role, source, item, state, error, "cannot read source")
+            }
             (_, None) => {}
         }
     }

@@ -1,4 +1,5 @@
-//! The paths that every program serves: the page at `/`, `/metrics` with the scrape timeout, health, readiness and reload.
+//! The paths that every program serves: the page at `/`, `/metrics` with the scrape timeout,
+//! health, readiness and reload.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -12,15 +13,23 @@ const SCRAPE_HEADER: &str = "x-prometheus-scrape-timeout-seconds";
 /// The part of the scrape timeout that is left for sending the page.
 const SCRAPE_MARGIN: Duration = Duration::from_millis(500);
 
-/// The site's own routes first, so that a program can replace a page, then those that every program has.
+/// The site's own routes first, so that a program can replace a page, then those that every program
+/// has.
 pub(super) fn routes(site: Site, scrape_budget: Duration) -> Vec<Route> {
     let page = landing_page(&site);
     let mut routes = site.routes;
-    routes.push(Route::get("/", move |_| ready(Answer::html(200, page.clone()))));
-    routes.push(for_probes(Route::get("/-/healthy", |_| ready(Answer::text(200, "healthy\n")))));
+    routes.push(Route::get("/", move |_| {
+        ready(Answer::html(200, page.clone()))
+    }));
+    routes.push(for_probes(Route::get("/-/healthy", |_| {
+        ready(Answer::text(200, "healthy\n"))
+    })));
     routes.push(readiness(site.readiness));
     routes.extend(site.scrape.map(|scrape| metrics(scrape, scrape_budget)));
-    routes.extend(site.reload.map(|work| Route { guard: site.reload_guard, ..reload(work) }));
+    routes.extend(site.reload.map(|work| Route {
+        guard: site.reload_guard,
+        ..reload(work)
+    }));
     routes
 }
 
@@ -58,15 +67,29 @@ fn reload(reload: Reload) -> Route {
 fn metrics(scrape: Scrape, most: Duration) -> Route {
     Route::get("/metrics", move |request| {
         let page = scrape(budget(&request.head, most));
-        async move { gzip::answer(gjallarhorn_metrics::encode::CONTENT_TYPE, page.await, &request.head) }
+        async move {
+            gzip::answer(
+                gjallarhorn_metrics::encode::CONTENT_TYPE,
+                page.await,
+                &request.head,
+            )
+        }
     })
 }
 
-/// How long the page may wait for its sources: the scrape timeout of the client minus the margin, and at most `most`.
+/// How long the page may wait for its sources: the scrape timeout of the client minus the margin,
+/// and at most `most`.
 fn budget(head: &Head, most: Duration) -> Duration {
-    let timeout = head.header(SCRAPE_HEADER).and_then(|text| text.parse::<f64>().ok());
+    let timeout = head
+        .header(SCRAPE_HEADER)
+        .and_then(|text| text.parse::<f64>().ok());
     let timeout = timeout.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
-    timeout.map_or(most, |timeout| timeout.saturating_sub(SCRAPE_MARGIN).max(SCRAPE_MARGIN).min(most))
+    timeout.map_or(most, |timeout| {
+        timeout
+            .saturating_sub(SCRAPE_MARGIN)
+            .max(SCRAPE_MARGIN)
+            .min(most)
+    })
 }
 
 const STYLE: &str = ":root{color-scheme:light dark}\

@@ -18,10 +18,11 @@ use tokio::sync::watch;
 use super::dispatcher::Dispatcher;
 use super::timeouts::{Phase, TimedIo, Waiting};
 
-/// Serves requests on `io` until one side closes the connection, or `ended` becomes true because the program ends.
+/// Serves requests on `io` until one side closes the connection, or `ended` becomes true because
+/// the program ends.
 ///
-/// Errors of a connection (invalid bytes, a reset, a timeout) are not logged, so that a client cannot fill the log. hyper sends
-/// an error response where that is possible.
+/// Errors of a connection (invalid bytes, a reset, a timeout) are not logged, so that a client
+/// cannot fill the log. hyper sends an error response where that is possible.
 pub(super) async fn serve<I>(
     io: I,
     peer: SocketAddr,
@@ -33,7 +34,8 @@ pub(super) async fn serve<I>(
 {
     let io = TimedIo::new(io, phase.clone(), &dispatcher.limits);
     let builder = protocol(&dispatcher);
-    let service = service_fn(move |request| respond(Arc::clone(&dispatcher), phase.clone(), peer, request));
+    let service =
+        service_fn(move |request| respond(Arc::clone(&dispatcher), phase.clone(), peer, request));
     let mut connection = pin!(builder.serve_connection(TokioIo::new(io), service));
     let mut ending = pin!(ended.wait_for(|ended| *ended));
     tokio::select! {
@@ -49,7 +51,8 @@ fn protocol(dispatcher: &Dispatcher) -> http1::Builder {
     let mut builder = http1::Builder::new();
     builder
         .timer(TokioTimer::new())
-        // `TimedIo` does not see the beginning of a pipelined request, which arrived together with the one before it.
+        // `TimedIo` does not see the beginning of a pipelined request, which arrived together with
+        // the one before it.
         .header_read_timeout(limits.idle + limits.header)
         .max_buf_size(bytes)
         .max_header_size(bytes);
@@ -83,7 +86,10 @@ impl Body for AnswerBody {
     type Data = Bytes;
     type Error = Infallible;
 
-    fn poll_frame(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Result<Frame<Bytes>, Infallible>>> {
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, Infallible>>> {
         Pin::new(&mut self.body).poll_frame(cx)
     }
 

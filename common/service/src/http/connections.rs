@@ -1,6 +1,7 @@
 //! Limits the number of connections, and closes an unused one when a new one arrives.
 //!
-//! Without this, a thousand connections that send nothing would make every new client wait until they time out.
+//! Without this, a thousand connections that send nothing would make every new client wait until
+//! they time out.
 
 use std::sync::{Arc, Mutex};
 
@@ -20,11 +21,16 @@ pub(super) struct Connections {
 
 impl Connections {
     pub(super) fn new(most: usize) -> Connections {
-        Connections { most, free: Arc::new(Semaphore::new(most)), connections: Mutex::default() }
+        Connections {
+            most,
+            free: Arc::new(Semaphore::new(most)),
+            connections: Mutex::default(),
+        }
     }
 
-    /// A permit for a new connection. If the limit is reached, closes the connection that has been waiting longest for a
-    /// complete request. If all connections are serving a request, waits until one ends.
+    /// A permit for a new connection. If the limit is reached, closes the connection that has been
+    /// waiting longest for a complete request. If all connections are serving a request, waits
+    /// until one ends.
     pub(super) async fn take(&self) -> Option<OwnedSemaphorePermit> {
         if self.free.available_permits() == 0 {
             self.close_longest_waiting();
@@ -42,8 +48,10 @@ impl Connections {
     fn close_longest_waiting(&self) {
         let mut connections = lock(&self.connections);
         connections.retain(|(_, task)| !task.is_finished());
-        let waiting =
-            connections.iter().enumerate().filter_map(|(at, (phase, _))| Some((phase.without_request()?, at)));
+        let waiting = connections
+            .iter()
+            .enumerate()
+            .filter_map(|(at, (phase, _))| Some((phase.without_request()?, at)));
         if let Some((_, at)) = waiting.min() {
             connections.swap_remove(at).1.abort();
         }

@@ -15,8 +15,8 @@ use super::timeouts::Limits;
 use super::web_config::Protection;
 use super::{builtin, prefix};
 
-/// When a request is refused, this much of its body is still read and discarded. Otherwise the client might get a connection
-/// reset instead of the response.
+/// When a request is refused, this much of its body is still read and discarded. Otherwise the
+/// client might get a connection reset instead of the response.
 const DISCARD_BYTES: usize = 1024 * 1024;
 /// How much of a body that is too large is read for [`Route::oversized`].
 const BEGINNING_BYTES: usize = 64 * 1024;
@@ -43,35 +43,73 @@ struct Outcome {
 
 impl From<Answer> for Outcome {
     fn from(answer: Answer) -> Outcome {
-        Outcome { answer, close: false }
+        Outcome {
+            answer,
+            close: false,
+        }
     }
 }
 
 impl Dispatcher {
     pub(super) fn new(site: Site, limits: Limits, protection: Option<Protection>) -> Dispatcher {
         let connections = Connections::new(limits.connections);
-        let (fallback, prefix, guard) = (site.fallback.clone(), site.prefix.clone(), site.guard.clone());
+        let (fallback, prefix, guard) = (
+            site.fallback.clone(),
+            site.prefix.clone(),
+            site.guard.clone(),
+        );
         let routes = builtin::routes(site, limits.scrape);
-        Dispatcher { routes, fallback, prefix, guard, limits, connections, protection }
+        Dispatcher {
+            routes,
+            fallback,
+            prefix,
+            guard,
+            limits,
+            connections,
+            protection,
+        }
     }
 
-    /// Waits until all connections have ended, at most [`Limits::drain`] and at most 4 s, because the program must end within 5
-    /// s.
+    /// Waits until all connections have ended, at most [`Limits::drain`] and at most 4 s, because
+    /// the program must end within 5 s.
     pub(super) async fn drained(&self) {
-        let _ = tokio::time::timeout(self.limits.drain.min(DRAIN_MOST), self.connections.empty()).await;
+        let _ =
+            tokio::time::timeout(self.limits.drain.min(DRAIN_MOST), self.connections.empty()).await;
     }
 
-    pub(super) async fn answer(&self, peer: SocketAddr, request: hyper::Request<Incoming>) -> Response<Full<Bytes>> {
+    pub(super) async fn answer(
+        &self,
+        peer: SocketAddr,
+        request: hyper::Request<Incoming>,
+    ) -> Response<Full<Bytes>> {
         let (parts, body) = request.into_parts();
-        let prefix = self.prefix.as_ref().map(|prefix| prefix()).unwrap_or_default();
-        let is_known = || self.routes.iter().any(|route| route.is_at(parts.uri.path()));
-        let stripped = if prefix.is_empty() || is_known() { None } else { prefix::strip(&prefix, &parts.uri) };
-        let head = Head { method: parts.method, uri: stripped.unwrap_or(parts.uri), headers: parts.headers, peer };
+        let prefix = self
+            .prefix
+            .as_ref()
+            .map(|prefix| prefix())
+            .unwrap_or_default();
+        let is_known = || {
+            self.routes
+                .iter()
+                .any(|route| route.is_at(parts.uri.path()))
+        };
+        let stripped = if prefix.is_empty() || is_known() {
+            None
+        } else {
+            prefix::strip(&prefix, &parts.uri)
+        };
+        let head = Head {
+            method: parts.method,
+            uri: stripped.unwrap_or(parts.uri),
+            headers: parts.headers,
+            peer,
+        };
         let outcome = match self.admitted(&head).await {
             Ok(route) => self.handle(route, head, body).await,
             Err(answer) => refuse(answer, body),
         };
-        // When many connections are open, they are not kept after the response, so that waiting clients can connect.
+        // When many connections are open, they are not kept after the response, so that waiting
+        // clients can connect.
         let close = outcome.close || self.connections.is_crowded();
         let mut response = into_response(prefix::add(&prefix, outcome.answer), close);
         if let Some(protection) = &self.protection {
@@ -80,7 +118,8 @@ impl Dispatcher {
         response
     }
 
-    /// The route of a request, if its client may use it. A route with a guard has credentials of its own.
+    /// The route of a request, if its client may use it. A route with a guard has credentials of
+    /// its own.
     async fn admitted(&self, head: &Head) -> Result<&Route, Answer> {
         if let Some(guard) = &self.guard {
             guard(head)?;
@@ -96,19 +135,42 @@ impl Dispatcher {
 
     /// The route of a request, or the error response.
     fn find(&self, head: &Head) -> Result<&Route, Answer> {
-        let here: Vec<&Route> = self.routes.iter().filter(|route| route.is_at(head.path())).collect();
-        let asked = if head.method == Method::HEAD { &Method::GET } else { &head.method };
+        let here: Vec<&Route> = self
+            .routes
+            .iter()
+            .filter(|route| route.is_at(head.path()))
+            .collect();
+        let asked = if head.method == Method::HEAD {
+            &Method::GET
+        } else {
+            &head.method
+        };
         let fallback = self.fallback.as_ref().filter(|_| here.is_empty());
-        if let Some(route) = here.iter().copied().find(|route| route.method == *asked).or(fallback) {
-            let forbidden = || Answer::text(403, "requests from the pages of other sites are not allowed\n");
-            return if is_cross_site(head) { Err(forbidden()) } else { Ok(route) };
+        if let Some(route) = here
+            .iter()
+            .copied()
+            .find(|route| route.method == *asked)
+            .or(fallback)
+        {
+            let forbidden = || {
+                Answer::text(
+                    403,
+                    "requests from the pages of other sites are not allowed\n",
+                )
+            };
+            return if is_cross_site(head) {
+                Err(forbidden())
+            } else {
+                Ok(route)
+            };
         }
         if here.is_empty() {
             return Err(Answer::text(404, "not found; / lists the pages\n"));
         }
         let allowed: Vec<&str> = here.iter().map(|route| route.method.as_str()).collect();
         let text = format!("use {} for {}\n", allowed.join(" or "), head.path());
-        let allowed = HeaderValue::try_from(allowed.join(", ")).unwrap_or(HeaderValue::from_static("GET"));
+        let allowed =
+            HeaderValue::try_from(allowed.join(", ")).unwrap_or(HeaderValue::from_static("GET"));
         Err(Answer::text(405, text).with(header::ALLOW, allowed))
     }
 
@@ -117,7 +179,15 @@ impl Dispatcher {
             return refuse(answer, body);
         }
         if route.method == Method::GET {
-            let answer = self.call(route, Request { head, body: Bytes::new() }).await;
+            let answer = self
+                .call(
+                    route,
+                    Request {
+                        head,
+                        body: Bytes::new(),
+                    },
+                )
+                .await;
             return refuse(answer, body);
         }
         match read_body(route, &head, body).await {
@@ -128,18 +198,29 @@ impl Dispatcher {
 
     async fn call(&self, route: &Route, request: Request) -> Answer {
         let late = |_| Answer::text(503, "the request took too long\n");
-        tokio::time::timeout(self.limits.handle, (route.handler)(request)).await.unwrap_or_else(late)
+        tokio::time::timeout(self.limits.handle, (route.handler)(request))
+            .await
+            .unwrap_or_else(late)
     }
 }
 
-/// Whether the page of another site made a browser send this POST request. Browsers say so in a header (Fetch Metadata).
+/// Whether the page of another site made a browser send this POST request. Browsers say so in a
+/// header (Fetch Metadata).
 fn is_cross_site(head: &Head) -> bool {
-    head.method == Method::POST && head.header("sec-fetch-site").is_some_and(|site| site == "cross-site")
+    head.method == Method::POST
+        && head
+            .header("sec-fetch-site")
+            .is_some_and(|site| site == "cross-site")
 }
 
 /// Reads the whole body, within the route's limit and deadline.
 async fn read_body(route: &Route, head: &Head, mut body: Incoming) -> Result<Bytes, Outcome> {
-    let oversized = || Answer::text(413, format!("the body is larger than {} bytes\n", route.body_limit));
+    let oversized = || {
+        Answer::text(
+            413,
+            format!("the body is larger than {} bytes\n", route.body_limit),
+        )
+    };
     if body.size_hint().lower() > route.body_limit as u64 {
         let beginning = tokio::time::timeout(route.body_deadline, beginning(&mut body)).await;
         report_oversized(route, head, beginning.unwrap_or_default());
@@ -150,16 +231,28 @@ async fn read_body(route: &Route, head: &Head, mut body: Incoming) -> Result<Byt
         Ok(Ok(body)) => Ok(body.to_bytes()),
         Ok(Err(error)) if error.is::<LengthLimitError>() => {
             report_oversized(route, head, Bytes::new());
-            Err(Outcome { answer: oversized(), close: true })
+            Err(Outcome {
+                answer: oversized(),
+                close: true,
+            })
         }
-        Ok(Err(_)) => Err(Outcome { answer: Answer::text(400, "the body is incomplete\n"), close: true }),
-        Err(_) => Err(Outcome { answer: Answer::text(408, "the body took too long\n"), close: true }),
+        Ok(Err(_)) => Err(Outcome {
+            answer: Answer::text(400, "the body is incomplete\n"),
+            close: true,
+        }),
+        Err(_) => Err(Outcome {
+            answer: Answer::text(408, "the body took too long\n"),
+            close: true,
+        }),
     }
 }
 
 fn report_oversized(route: &Route, head: &Head, beginning: Bytes) {
     if let Some(report) = &route.oversized {
-        report(Request { head: head.clone(), body: beginning });
+        report(Request {
+            head: head.clone(),
+            body: beginning,
+        });
     }
 }
 
@@ -178,26 +271,43 @@ async fn beginning(body: &mut Incoming) -> Bytes {
 /// A response without the body of the request, which is read and discarded.
 fn refuse(answer: Answer, body: Incoming) -> Outcome {
     if body.is_end_stream() {
-        return Outcome { answer, close: false };
+        return Outcome {
+            answer,
+            close: false,
+        };
     }
     tokio::spawn(tokio::time::timeout(DISCARD_DEADLINE, discard(body)));
-    Outcome { answer, close: true }
+    Outcome {
+        answer,
+        close: true,
+    }
 }
 
 async fn discard(mut body: Incoming) {
     let mut left = DISCARD_BYTES;
     while let Some(Ok(frame)) = body.frame().await {
-        let Some(rest) = left.checked_sub(frame.data_ref().map_or(0, Bytes::len)) else { return };
+        let Some(rest) = left.checked_sub(frame.data_ref().map_or(0, Bytes::len)) else {
+            return;
+        };
         left = rest;
     }
 }
 
 fn into_response(answer: Answer, close: bool) -> Response<Full<Bytes>> {
     let mut response = Response::new(Full::new(answer.body));
-    *response.status_mut() = answer.status.try_into().unwrap_or(hyper::StatusCode::INTERNAL_SERVER_ERROR);
+    *response.status_mut() = answer
+        .status
+        .try_into()
+        .unwrap_or(hyper::StatusCode::INTERNAL_SERVER_ERROR);
     let headers = response.headers_mut();
-    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(answer.content_type));
-    headers.insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
+    headers.insert(
+        header::CONTENT_TYPE,
+        HeaderValue::from_static(answer.content_type),
+    );
+    headers.insert(
+        header::X_CONTENT_TYPE_OPTIONS,
+        HeaderValue::from_static("nosniff"),
+    );
     if answer.content_type.starts_with("text/html") {
         secure(headers);
     }
@@ -210,11 +320,17 @@ fn into_response(answer: Answer, close: bool) -> Response<Full<Bytes>> {
     response
 }
 
-/// Security headers: our pages run no scripts, load nothing, send forms only here and cannot be framed.
+/// Security headers: our pages run no scripts, load nothing, send forms only here and cannot be
+/// framed.
 fn secure(headers: &mut hyper::HeaderMap) {
-    const POLICY: &str =
-        "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
-    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
-    headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
+    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
+    headers.insert(
+        header::CONTENT_SECURITY_POLICY,
+        HeaderValue::from_static(POLICY),
+    );
+    headers.insert(
+        header::REFERRER_POLICY,
+        HeaderValue::from_static("no-referrer"),
+    );
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
 }

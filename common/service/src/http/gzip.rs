@@ -17,11 +17,14 @@ const RATIO: usize = 4;
 pub(super) fn answer(content_type: &'static str, page: String, head: &Head) -> Answer {
     let is_worthwhile = page.len() >= MIN_BYTES && is_accepted(head);
     // Compressing in memory should never fail. If it does, the page is sent uncompressed.
-    let compressed = if is_worthwhile { compress(&page).ok() } else { None };
+    let compressed = if is_worthwhile {
+        compress(&page).ok()
+    } else {
+        None
+    };
     let answer = match compressed {
-        Some(bytes) => {
-            Answer::of(200, content_type, bytes).with(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"))
-        }
+        Some(bytes) => Answer::of(200, content_type, bytes)
+            .with(header::CONTENT_ENCODING, HeaderValue::from_static("gzip")),
         None => Answer::of(200, content_type, page),
     };
     answer.with(header::VARY, HeaderValue::from_static("accept-encoding"))
@@ -35,10 +38,18 @@ fn compress(page: &str) -> std::io::Result<Vec<u8>> {
 
 /// Whether the client accepts gzip (RFC 9110 section 12.5.3: by name or `*`, unless with weight 0).
 fn is_accepted(head: &Head) -> bool {
-    let codings = head.header("accept-encoding").unwrap_or_default().split(',');
-    codings.map(|coding| coding.split(';').map(str::trim)).any(|mut coding| {
-        let name = coding.next().unwrap_or_default();
-        let weight = coding.find_map(|part| part.strip_prefix("q=")).map_or(Ok(1.0), str::parse::<f32>);
-        (name.eq_ignore_ascii_case("gzip") || name == "*") && weight.is_ok_and(|weight| weight > 0.0)
-    })
+    let codings = head
+        .header("accept-encoding")
+        .unwrap_or_default()
+        .split(',');
+    codings
+        .map(|coding| coding.split(';').map(str::trim))
+        .any(|mut coding| {
+            let name = coding.next().unwrap_or_default();
+            let weight = coding
+                .find_map(|part| part.strip_prefix("q="))
+                .map_or(Ok(1.0), str::parse::<f32>);
+            (name.eq_ignore_ascii_case("gzip") || name == "*")
+                && weight.is_ok_and(|weight| weight > 0.0)
+        })
 }

@@ -12,12 +12,15 @@ pub struct Listeners {
 }
 
 impl Listeners {
-    /// Binds every address: `127.0.0.1:9134`, `[::1]:9134`, or `:9134` for all addresses of both families.
+    /// Binds every address: `127.0.0.1:9134`, `[::1]:9134`, or `:9134` for all addresses of both
+    /// families.
     ///
     /// # Errors
-    /// `malformed`: not an address; `refused`: the address is in use or does not belong to this machine.
+    /// `malformed`: not an address; `refused`: the address is in use or does not belong to this
+    /// machine.
     pub fn bind(addresses: &[String]) -> Result<Listeners, Failure> {
-        let sockets: Result<Vec<_>, _> = addresses.iter().map(|address| bind_one(address)).collect();
+        let sockets: Result<Vec<_>, _> =
+            addresses.iter().map(|address| bind_one(address)).collect();
         Ok(Listeners { sockets: sockets? })
     }
 
@@ -30,11 +33,20 @@ impl Listeners {
         let mut sockets = Vec::new();
         for index in 0..passed.len() {
             let socket = passed.take_tcp_listener(index).map_err(|error| {
-                Failure::new(FailureKind::Unsupported, "take", format!("socket {index} of systemd")).because(error)
+                Failure::new(
+                    FailureKind::Unsupported,
+                    "take",
+                    format!("socket {index} of systemd"),
+                )
+                .because(error)
             })?;
             sockets.extend(socket);
         }
-        Ok(if sockets.is_empty() { None } else { Some(Listeners { sockets }) })
+        Ok(if sockets.is_empty() {
+            None
+        } else {
+            Some(Listeners { sockets })
+        })
     }
 
     /// Sockets bound by the caller, for tests.
@@ -46,7 +58,10 @@ impl Listeners {
     /// The addresses, with the actual port where port 0 was given.
     #[must_use]
     pub fn addresses(&self) -> Vec<SocketAddr> {
-        self.sockets.iter().filter_map(|socket| socket.local_addr().ok()).collect()
+        self.sockets
+            .iter()
+            .filter_map(|socket| socket.local_addr().ok())
+            .collect()
     }
 }
 
@@ -54,7 +69,9 @@ fn bind_one(address: &str) -> Result<TcpListener, Failure> {
     let failed = |kind, why: String| Failure::new(kind, "listen on", address).because(why);
     let resolved = resolve(address).map_err(|error| {
         let why = match error.kind() {
-            io::ErrorKind::InvalidInput => "expected HOST:PORT or :PORT, such as 127.0.0.1:9134".to_owned(),
+            io::ErrorKind::InvalidInput => {
+                "expected HOST:PORT or :PORT, such as 127.0.0.1:9134".to_owned()
+            }
             _ => error.to_string(),
         };
         failed(FailureKind::Malformed, why)
@@ -71,7 +88,8 @@ fn bind_one(address: &str) -> Result<TcpListener, Failure> {
     })
 }
 
-/// The error for an address in use. Both programs have the flag `--web.listen-address`, which overrides their configuration.
+/// The error for an address in use. Both programs have the flag `--web.listen-address`, which
+/// overrides their configuration.
 fn in_use(address: &str) -> String {
     let port = address.rsplit(':').next().unwrap_or_default();
     format!(

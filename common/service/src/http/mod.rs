@@ -1,7 +1,8 @@
 //! The HTTP server of a program.
 //!
-//! [`Site`] declares what is served, [`Listeners`] on which addresses, [`Limits`] the timeouts and sizes. Every program serves
-//! `/` (a landing page), `/metrics`, `/-/healthy`, `/-/ready` and POST `/-/reload`, and adds [`Route`]s of its own.
+//! [`Site`] declares what is served, [`Listeners`] on which addresses, [`Limits`] the timeouts and
+//! sizes. Every program serves `/` (a landing page), `/metrics`, `/-/healthy`, `/-/ready` and POST
+//! `/-/reload`, and adds [`Route`]s of its own.
 
 mod builtin;
 mod connection;

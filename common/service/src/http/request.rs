@@ -32,7 +32,10 @@ impl Head {
     #[must_use]
     pub fn query(&self, name: &str) -> Option<&str> {
         let pairs = self.uri.query().unwrap_or_default().split('&');
-        pairs.filter_map(|pair| pair.split_once('=')).find(|(key, _)| *key == name).map(|(_, value)| value)
+        pairs
+            .filter_map(|pair| pair.split_once('='))
+            .find(|(key, _)| *key == name)
+            .map(|(_, value)| value)
     }
 
     /// The percent-decoded value of a query parameter; `None` if it is missing or not UTF-8.
@@ -57,7 +60,8 @@ pub struct Request {
     pub body: Bytes,
 }
 
-/// An HTTP response, held in memory. The server adds the length, the date and security headers for browsers.
+/// An HTTP response, held in memory. The server adds the length, the date and security headers for
+/// browsers.
 #[derive(Clone, Debug)]
 pub struct Answer {
     /// Status code, 200 to 599.
@@ -92,7 +96,12 @@ impl Answer {
     /// A response with any content type.
     #[must_use]
     pub fn of(status: u16, content_type: &'static str, body: impl Into<Bytes>) -> Answer {
-        Answer { status, content_type, headers: Vec::new(), body: body.into() }
+        Answer {
+            status,
+            content_type,
+            headers: Vec::new(),
+            body: body.into(),
+        }
     }
 
     /// Adds a header.

@@ -33,7 +33,12 @@ impl Server {
     /// A server that accepts connections once [`Server::run`] is called.
     #[must_use]
     pub fn new(site: Site, listeners: Listeners, limits: Limits) -> Server {
-        Server { site, listeners, limits, web_config: None }
+        Server {
+            site,
+            listeners,
+            limits,
+            web_config: None,
+        }
     }
 
     /// Sets TLS, users and headers.
@@ -53,9 +58,14 @@ impl Server {
         let (ending, ended) = watch::channel(false);
         let mut tasks = Vec::new();
         for socket in self.listeners.sockets {
-            let listener = into_tokio(socket)
-                .map_err(|error| Failure::new(FailureKind::Refused, "listen on", "a bound socket").because(error))?;
-            tasks.push(tokio::spawn(accept(listener, Arc::clone(&dispatcher), ended.clone())));
+            let listener = into_tokio(socket).map_err(|error| {
+                Failure::new(FailureKind::Refused, "listen on", "a bound socket").because(error)
+            })?;
+            tasks.push(tokio::spawn(accept(
+                listener,
+                Arc::clone(&dispatcher),
+                ended.clone(),
+            )));
         }
         end.await;
         ending.send_replace(true);
@@ -72,8 +82,13 @@ fn into_tokio(socket: std::net::TcpListener) -> io::Result<TcpListener> {
     TcpListener::from_std(socket)
 }
 
-/// Accepts one connection after the other. While all are in use, new ones wait in the queue of the kernel.
-async fn accept(listener: TcpListener, dispatcher: Arc<Dispatcher>, mut ended: watch::Receiver<bool>) {
+/// Accepts one connection after the other. While all are in use, new ones wait in the queue of the
+/// kernel.
+async fn accept(
+    listener: TcpListener,
+    dispatcher: Arc<Dispatcher>,
+    mut ended: watch::Receiver<bool>,
+) {
     let stop = ended.clone();
     let mut end = pin!(ended.wait_for(|ended| *ended));
     loop {
@@ -88,7 +103,8 @@ async fn accept(listener: TcpListener, dispatcher: Arc<Dispatcher>, mut ended: w
         match arrival {
             Some((place, Ok((stream, peer)))) => {
                 admit(place, stream, peer, &dispatcher, stop.clone());
-                // The new connection can read a request that has already arrived, before it could be closed for the next one.
+                // The new connection can read a request that has already arrived, before it could
+                // be closed for the next one.
                 tokio::task::yield_now().await;
             }
             Some((_, Err(_))) => tokio::time::sleep(ACCEPT_PAUSE).await,
@@ -111,7 +127,8 @@ fn admit(
         match served_by.protection.clone() {
             None => connection::serve(stream, peer, waiting, served_by, ended).await,
             Some(protection) => {
-                let handshake = tokio::time::timeout(served_by.limits.header, protection.accept(stream));
+                let handshake =
+                    tokio::time::timeout(served_by.limits.header, protection.accept(stream));
                 if let Ok(Ok(stream)) = handshake.await {
                     connection::serve(stream, peer, waiting, served_by, ended).await;
                 }

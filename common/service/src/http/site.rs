@@ -13,13 +13,16 @@ use super::request::{Answer, Head, Request};
 pub type Reply = Pin<Box<dyn Future<Output = Answer> + Send>>;
 
 /// Makes the page `/metrics`. The argument is how long it may wait for its sources.
-pub type Scrape = Arc<dyn Fn(Duration) -> Pin<Box<dyn Future<Output = String> + Send>> + Send + Sync>;
+pub type Scrape =
+    Arc<dyn Fn(Duration) -> Pin<Box<dyn Future<Output = String> + Send>> + Send + Sync>;
 
 /// Whether the program is ready, or the reason why not. Must not block or wait.
 pub type Readiness = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 
-/// Reads the configuration again and applies it. Returns one line about the result. Called for POST `/-/reload`.
-pub type Reload = Arc<dyn Fn() -> Pin<Box<dyn Future<Output = Result<String, String>> + Send>> + Send + Sync>;
+/// Reads the configuration again and applies it. Returns one line about the result. Called for POST
+/// `/-/reload`.
+pub type Reload =
+    Arc<dyn Fn() -> Pin<Box<dyn Future<Output = Result<String, String>> + Send>> + Send + Sync>;
 
 type Handler = Arc<dyn Fn(Request) -> Reply + Send + Sync>;
 pub(super) type Guard = Arc<dyn Fn(&Head) -> Result<(), Answer> + Send + Sync>;
@@ -92,7 +95,8 @@ impl Site {
         self
     }
 
-    /// Serves POST `/-/reload`: 200 with the line, or 500 with the reason. [`crate::program::Program::reload`] sets this.
+    /// Serves POST `/-/reload`: 200 with the line, or 500 with the reason.
+    /// [`crate::program::Program::reload`] sets this.
     #[must_use]
     pub fn reload(mut self, reload: Reload) -> Site {
         self.reload = Some(reload);
@@ -101,20 +105,27 @@ impl Site {
 
     /// Gives POST `/-/reload` credentials of its own; see [`Route::guard`].
     #[must_use]
-    pub fn reload_guard(mut self, guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static) -> Site {
+    pub fn reload_guard(
+        mut self,
+        guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static,
+    ) -> Site {
         self.reload_guard = Some(Arc::new(guard));
         self
     }
 
     /// Checks every request, before its route is looked up and before its password is.
     #[must_use]
-    pub fn guard(mut self, guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static) -> Site {
+    pub fn guard(
+        mut self,
+        guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static,
+    ) -> Site {
         self.guard = Some(Arc::new(guard));
         self
     }
 
-    /// Sets the path below which a reverse proxy shows the site, such as `/alerts`, or empty. Requests are accepted with and without it.
-    /// It is put before the paths in redirects and in the links and forms of pages.
+    /// Sets the path below which a reverse proxy shows the site, such as `/alerts`, or empty.
+    /// Requests are accepted with and without it. It is put before the paths in redirects and in
+    /// the links and forms of pages.
     #[must_use]
     pub fn prefix(mut self, prefix: impl Fn() -> String + Send + Sync + 'static) -> Site {
         self.prefix = Some(Arc::new(prefix));
@@ -173,7 +184,11 @@ impl Route {
         Route::new(Method::POST, path, handler)
     }
 
-    fn new<F>(method: Method, path: &str, handler: impl Fn(Request) -> F + Send + Sync + 'static) -> Route
+    fn new<F>(
+        method: Method,
+        path: &str,
+        handler: impl Fn(Request) -> F + Send + Sync + 'static,
+    ) -> Route
     where
         F: Future<Output = Answer> + Send + 'static,
     {
@@ -200,7 +215,10 @@ impl Route {
     /// The same handler for another path.
     #[must_use]
     pub fn at(self, path: &str) -> Route {
-        Route { path: path.to_owned(), ..self }
+        Route {
+            path: path.to_owned(),
+            ..self
+        }
     }
 
     /// Also handles every path below: `/v1/x` then matches `/v1/x/y`, but not `/v1/xy`.
@@ -217,25 +235,29 @@ impl Route {
         self
     }
 
-    /// Calls `report` for every request whose body is too large, with the beginning of the body (up to 64 KiB; empty if the
-    /// request had no `Content-Length`). The client gets status 413.
+    /// Calls `report` for every request whose body is too large, with the beginning of the body (up
+    /// to 64 KiB; empty if the request had no `Content-Length`). The client gets status 413.
     #[must_use]
     pub fn oversized(mut self, report: impl Fn(Request) + Send + Sync + 'static) -> Route {
         self.oversized = Some(Arc::new(report));
         self
     }
 
-    /// Sets how long the client may take to send the body; the default is 10 s. After that it gets status 408.
+    /// Sets how long the client may take to send the body; the default is 10 s. After that it gets
+    /// status 408.
     #[must_use]
     pub fn body_deadline(mut self, deadline: Duration) -> Route {
         self.body_deadline = deadline;
         self
     }
 
-    /// Checks every request before its body is read. If `guard` returns an error response, it is sent and the connection
-    /// closed.
+    /// Checks every request before its body is read. If `guard` returns an error response, it is
+    /// sent and the connection closed.
     #[must_use]
-    pub fn guard(mut self, guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static) -> Route {
+    pub fn guard(
+        mut self,
+        guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static,
+    ) -> Route {
         self.guard = Some(Arc::new(guard));
         self
     }

@@ -1,8 +1,9 @@
 //! Timeouts of a connection.
 //!
-//! hyper has one timeout for "waiting for a request". It would have to be long, because Prometheus keeps its connection open
-//! between two scrapes, and short, because a client may send its headers very slowly. This wrapper has a timeout for each case,
-//! and a third for a client that does not receive the response.
+//! hyper has one timeout for "waiting for a request". It would have to be long, because Prometheus
+//! keeps its connection open between two scrapes, and short, because a client may send its headers
+//! very slowly. This wrapper has a timeout for each case, and a third for a client that does not
+//! receive the response.
 
 use std::io;
 use std::pin::Pin;
@@ -18,8 +19,8 @@ use crate::lock;
 /// Limits and timeouts for clients.
 #[derive(Clone, Debug)]
 pub struct Limits {
-    /// The number of connections at the same time. When there are more, connections without a complete request are closed, the
-    /// oldest first.
+    /// The number of connections at the same time. When there are more, connections without a
+    /// complete request are closed, the oldest first.
     pub connections: usize,
     /// The size of request line and headers in bytes, at least 8 KiB. More gets status 431.
     pub header_bytes: usize,
@@ -31,8 +32,8 @@ pub struct Limits {
     pub handle: Duration,
     /// How long a client may take to receive the response.
     pub answer: Duration,
-    /// How long `/metrics` waits for its sources, unless the scrape timeout that the client sends is shorter
-    /// (`X-Prometheus-Scrape-Timeout-Seconds`).
+    /// How long `/metrics` waits for its sources, unless the scrape timeout that the client sends
+    /// is shorter (`X-Prometheus-Scrape-Timeout-Seconds`).
     pub scrape: Duration,
     /// How long running requests may take to finish when the program ends; at most 4 s.
     pub drain: Duration,
@@ -76,7 +77,9 @@ pub(super) struct Phase {
 impl Phase {
     /// A connection that has just been accepted.
     pub(super) fn new() -> Phase {
-        Phase { current: Arc::new(Mutex::new((Waiting::Head, Instant::now()))) }
+        Phase {
+            current: Arc::new(Mutex::new((Waiting::Head, Instant::now()))),
+        }
     }
 
     pub(super) fn enter(&self, waiting: Waiting) {
@@ -87,7 +90,8 @@ impl Phase {
         *lock(&self.current)
     }
 
-    /// Since when the connection has been waiting for a whole request; `None` while one is being served.
+    /// Since when the connection has been waiting for a whole request; `None` while one is being
+    /// served.
     pub(super) fn without_request(&self) -> Option<Instant> {
         let (waiting, since) = self.get();
         matches!(waiting, Waiting::Head | Waiting::Request).then_some(since)
@@ -112,7 +116,16 @@ impl<I> TimedIo<I> {
         let (head, idle, answer) = (limits.header, limits.idle, limits.answer);
         let alarm = || Box::pin(tokio::time::sleep(Duration::ZERO));
         let (read_alarm, write_alarm) = (alarm(), alarm());
-        TimedIo { io, phase, head, idle, answer, read_alarm, write_alarm, writing: false }
+        TimedIo {
+            io,
+            phase,
+            head,
+            idle,
+            answer,
+            read_alarm,
+            write_alarm,
+            writing: false,
+        }
     }
 
     /// Ready with an error once the timeout for what the connection is waiting for has passed.
@@ -126,18 +139,25 @@ impl<I> TimedIo<I> {
         poll_alarm(&mut self.read_alarm, since + allowed, cx)
     }
 
-    /// Ready with an error once the client takes too long to receive the response. The time begins with its first byte.
+    /// Ready with an error once the client takes too long to receive the response. The time begins
+    /// with its first byte.
     fn poll_write_alarm(&mut self, cx: &mut Context<'_>) -> Poll<io::Error> {
         if !self.writing {
             self.writing = true;
-            self.write_alarm.as_mut().reset(Instant::now() + self.answer);
+            self.write_alarm
+                .as_mut()
+                .reset(Instant::now() + self.answer);
         }
         let deadline = self.write_alarm.deadline();
         poll_alarm(&mut self.write_alarm, deadline, cx)
     }
 }
 
-fn poll_alarm(alarm: &mut Pin<Box<Sleep>>, deadline: Instant, cx: &mut Context<'_>) -> Poll<io::Error> {
+fn poll_alarm(
+    alarm: &mut Pin<Box<Sleep>>,
+    deadline: Instant,
+    cx: &mut Context<'_>,
+) -> Poll<io::Error> {
     if alarm.deadline() != deadline {
         alarm.as_mut().reset(deadline);
     }
@@ -146,7 +166,11 @@ fn poll_alarm(alarm: &mut Pin<Box<Sleep>>, deadline: Instant, cx: &mut Context<'
 }
 
 impl<I: AsyncRead + Unpin> AsyncRead for TimedIo<I> {
-    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buffer: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         let this = &mut *self;
         let before = buffer.filled().len();
         let read = Pin::new(&mut this.io).poll_read(cx, buffer);
@@ -161,7 +185,11 @@ impl<I: AsyncRead + Unpin> AsyncRead for TimedIo<I> {
 }
 
 impl<I: AsyncWrite + Unpin> AsyncWrite for TimedIo<I> {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         match Pin::new(&mut self.io).poll_write(cx, bytes) {
             Poll::Pending => self.poll_write_alarm(cx).map(Err),
             ready => ready,

@@ -17,7 +17,11 @@ pub(super) fn render(format: Format, now: Timestamp, event: &Event<'_>) -> Strin
     let mut parts = Parts::default();
     event.record(&mut parts);
     let level = event.metadata().level().as_str().to_ascii_lowercase();
-    let mut pairs = vec![("ts", rfc3339(now.unix)), ("level", level), ("msg", parts.message)];
+    let mut pairs = vec![
+        ("ts", rfc3339(now.unix)),
+        ("level", level),
+        ("msg", parts.message),
+    ];
     pairs.extend(parts.fields);
     written(format, &pairs)
 }
@@ -27,7 +31,12 @@ pub(super) fn dropped(format: Format, now: Timestamp, lines: u64) -> String {
     let message = "log lines dropped because standard error was blocked".to_owned();
     written(
         format,
-        &[("ts", rfc3339(now.unix)), ("level", "warn".into()), ("msg", message), ("lines", lines.to_string())],
+        &[
+            ("ts", rfc3339(now.unix)),
+            ("level", "warn".into()),
+            ("msg", message),
+            ("lines", lines.to_string()),
+        ],
     )
 }
 
@@ -76,7 +85,10 @@ fn logfmt(pairs: &[(&str, String)]) -> String {
 
 /// Whether logfmt needs no quotes around the value.
 fn is_plain(value: &str) -> bool {
-    !value.is_empty() && value.chars().all(|letter| letter.is_ascii_graphic() && !matches!(letter, '"' | '\\' | '='))
+    !value.is_empty()
+        && value
+            .chars()
+            .all(|letter| letter.is_ascii_graphic() && !matches!(letter, '"' | '\\' | '='))
 }
 
 fn json(pairs: &[(&str, String)]) -> String {
@@ -89,7 +101,8 @@ fn json(pairs: &[(&str, String)]) -> String {
     line
 }
 
-/// A quoted value: the escapes of JSON, and also characters that move the cursor of a terminal or reverse its text.
+/// A quoted value: the escapes of JSON, and also characters that move the cursor of a terminal or
+/// reverse its text.
 struct Escaped<'a>(&'a str);
 
 impl fmt::Display for Escaped<'_> {
@@ -101,11 +114,17 @@ impl fmt::Display for Escaped<'_> {
                 '\n' => out.write_str("\\n")?,
                 '\r' => out.write_str("\\r")?,
                 '\t' => out.write_str("\\t")?,
-                letter if letter.is_control() || reorders_text(letter) => write!(out, "\\u{:04x}", u32::from(letter))?,
+                letter if letter.is_control() || reorders_text(letter) => {
+                    write!(out, "\\u{:04x}", u32::from(letter))?
+                }
                 letter => out.write_char(letter)?,
             }
         }
-        if self.0.chars().nth(VALUE_CHARACTERS).is_some() { out.write_str("…") } else { Ok(()) }
+        if self.0.chars().nth(VALUE_CHARACTERS).is_some() {
+            out.write_str("…")
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -116,7 +135,12 @@ fn reorders_text(letter: char) -> bool {
 
 /// RFC 3339 in UTC, to the millisecond.
 fn rfc3339(unix: Duration) -> String {
-    format!("{:.3}", jiff::Timestamp::UNIX_EPOCH.checked_add(unix).unwrap_or(jiff::Timestamp::MAX))
+    format!(
+        "{:.3}",
+        jiff::Timestamp::UNIX_EPOCH
+            .checked_add(unix)
+            .unwrap_or(jiff::Timestamp::MAX)
+    )
 }
 
 #[cfg(test)]
@@ -126,24 +150,54 @@ mod tests {
     #[test]
     fn times_are_written_as_rfc_3339() {
         assert_eq!(rfc3339(Duration::ZERO), "1970-01-01T00:00:00.000Z");
-        assert_eq!(rfc3339(Duration::from_millis(951_782_400_123)), "2000-02-29T00:00:00.123Z");
-        assert_eq!(rfc3339(Duration::from_nanos(59_999_999_999)), "1970-01-01T00:00:59.999Z");
-        assert_eq!(rfc3339(Duration::from_secs(1_795_506_039)), "2026-11-24T07:40:39.000Z");
-        assert_eq!(rfc3339(Duration::from_secs(4_107_542_399)), "2100-02-28T23:59:59.000Z");
-        assert_eq!(rfc3339(Duration::from_secs(4_107_542_400)), "2100-03-01T00:00:00.000Z");
+        assert_eq!(
+            rfc3339(Duration::from_millis(951_782_400_123)),
+            "2000-02-29T00:00:00.123Z"
+        );
+        assert_eq!(
+            rfc3339(Duration::from_nanos(59_999_999_999)),
+            "1970-01-01T00:00:59.999Z"
+        );
+        assert_eq!(
+            rfc3339(Duration::from_secs(1_795_506_039)),
+            "2026-11-24T07:40:39.000Z"
+        );
+        assert_eq!(
+            rfc3339(Duration::from_secs(4_107_542_399)),
+            "2100-02-28T23:59:59.000Z"
+        );
+        assert_eq!(
+            rfc3339(Duration::from_secs(4_107_542_400)),
+            "2100-03-01T00:00:00.000Z"
+        );
     }
 
     #[test]
     fn special_characters_in_a_value_are_escaped() {
-        let pairs = [("pool", "tank\" level=error\n\u{1b}[31m\u{202e}x\\".to_owned()), ("n", "7".to_owned())];
+        let pairs = [
+            (
+                "pool",
+                "tank\" level=error\n\u{1b}[31m\u{202e}x\\".to_owned(),
+            ),
+            ("n", "7".to_owned()),
+        ];
         let escaped = r#"tank\" level=error\n\u001b[31m\u202ex\\"#;
         assert_eq!(logfmt(&pairs), format!("pool=\"{escaped}\" n=7\n"));
-        assert_eq!(json(&pairs), format!("{{\"pool\":\"{escaped}\",\"n\":\"7\"}}\n"));
+        assert_eq!(
+            json(&pairs),
+            format!("{{\"pool\":\"{escaped}\",\"n\":\"7\"}}\n")
+        );
     }
 
     #[test]
     fn an_empty_value_is_quoted_and_a_long_one_is_cut() {
-        let pairs = [("a", String::new()), ("b", "ö".repeat(VALUE_CHARACTERS + 1))];
-        assert_eq!(logfmt(&pairs), format!("a=\"\" b=\"{}…\"\n", "ö".repeat(VALUE_CHARACTERS)));
+        let pairs = [
+            ("a", String::new()),
+            ("b", "ö".repeat(VALUE_CHARACTERS + 1)),
+        ];
+        assert_eq!(
+            logfmt(&pairs),
+            format!("a=\"\" b=\"{}…\"\n", "ö".repeat(VALUE_CHARACTERS))
+        );
     }
 }

@@ -1,8 +1,9 @@
 //! Polls that run in the background.
 //!
-//! The poll of a whole source has a thread of its own; those of items share [`super::workers`]. When a source hangs, only the
-//! thread of its round is stuck; all others and the page `/metrics` go on. No other thread waits for the round, so
-//! [`crate::health`] notices that it has exceeded its deadline when the health of the sources is next read.
+//! The poll of a whole source has a thread of its own; those of items share [`super::workers`].
+//! When a source hangs, only the thread of its round is stuck; all others and the page `/metrics`
+//! go on. No other thread waits for the round, so [`crate::health`] notices that it has exceeded
+//! its deadline when the health of the sources is next read.
 
 use std::sync::{Arc, Mutex};
 use std::thread;
@@ -21,7 +22,8 @@ use crate::lock;
 use crate::results::Results;
 use crate::role::{Nudge, Poll};
 
-/// A running poll. When it is dropped, no further round begins. A thread that is stuck in the kernel ends when that call returns.
+/// A running poll. When it is dropped, no further round begins. A thread that is stuck in the
+/// kernel ends when that call returns.
 pub(super) struct Background {
     pub(super) source: &'static str,
     pub(super) item: String,
@@ -51,31 +53,72 @@ impl Background {
         thread::Builder::new()
             .name(started.source.to_owned())
             .spawn(run)
-            .map_err(|error| Failure::new(FailureKind::Refused, "start", "the thread of a poll").because(error))?;
+            .map_err(|error| {
+                Failure::new(FailureKind::Refused, "start", "the thread of a poll").because(error)
+            })?;
         Ok(started)
     }
 
     /// Starts the poll of an item, whose first round begins as soon as it has a worker.
-    pub(super) fn on_workers(poll: Poll, results: &Results, workers: &Arc<Workers>, runtime: &Handle) -> Background {
+    pub(super) fn on_workers(
+        poll: Poll,
+        results: &Results,
+        workers: &Arc<Workers>,
+        runtime: &Handle,
+    ) -> Background {
         let (source, row) = (poll.source, poll.row(results));
         let place = poll.place.clone().unwrap_or_else(|| poll.item.clone());
-        let queue = workers.queue(&format!("{}\n{source}\n{}", results.role(), poll.item), &place);
+        let queue = workers.queue(
+            &format!("{}\n{source}\n{}", results.role(), poll.item),
+            &place,
+        );
         let (mut started, rounds) = Background::new(poll, results);
         let (rounds, nudge) = (Arc::downgrade(&rounds), started.nudge.clone());
-        let item = Item { rounds, source, place, row, queue, nudge, longest_wait: started.deadline.min(LONGEST_WAIT) };
+        let item = Item {
+            rounds,
+            source,
+            place,
+            row,
+            queue,
+            nudge,
+            longest_wait: started.deadline.min(LONGEST_WAIT),
+        };
         started.task = Some(runtime.spawn(item.run()).abort_handle());
         started
     }
 
     fn new(poll: Poll, results: &Results) -> (Background, Arc<Mutex<Rounds>>) {
         let (settle, settled) = watch::channel(false);
-        let (source, item, deadline, nudge) = (poll.source, poll.item.clone(), poll.deadline, poll.nudge.clone());
-        let rounds = Arc::new(Mutex::new(Rounds { row: poll.row(results), poll, results: results.clone(), settle }));
+        let (source, item, deadline, nudge) = (
+            poll.source,
+            poll.item.clone(),
+            poll.deadline,
+            poll.nudge.clone(),
+        );
+        let rounds = Arc::new(Mutex::new(Rounds {
+            row: poll.row(results),
+            poll,
+            results: results.clone(),
+            settle,
+        }));
         let (begun, kept) = (Timestamp::now(), Some(Arc::clone(&rounds)));
-        (Background { source, item, begun, deadline, settled, nudge, rounds: kept, task: None }, rounds)
+        (
+            Background {
+                source,
+                item,
+                begun,
+                deadline,
+                settled,
+                nudge,
+                rounds: kept,
+                task: None,
+            },
+            rounds,
+        )
     }
 
-    /// Whether the first round has ended or exceeded its deadline. A source that hangs does not delay the start.
+    /// Whether the first round has ended or exceeded its deadline. A source that hangs does not
+    /// delay the start.
     pub(super) fn is_settled(&self) -> bool {
         *self.settled.borrow() || self.left().is_zero()
     }

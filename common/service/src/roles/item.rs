@@ -1,4 +1,5 @@
-//! The poll of an item: it waits on the event loop, and borrows one of the [`super::workers`] for each round.
+//! The poll of an item: it waits on the event loop, and borrows one of the [`super::workers`] for
+//! each round.
 
 use std::sync::{Mutex, Weak};
 use std::thread;
@@ -44,7 +45,8 @@ impl Item {
                 }
                 Err(error) => {
                     let why = "the limit of tasks may be too low (TasksMax= of the unit)";
-                    self.row.waiting(format!("cannot start a thread to read it: {error}; {why}"));
+                    self.row
+                        .waiting(format!("cannot start a thread to read it: {error}; {why}"));
                     sleep(PAUSE).await;
                 }
             }
@@ -58,7 +60,9 @@ impl Item {
             return worker;
         }
         let place = &self.place;
-        self.row.waiting(format!("it waits for its turn: other readings hang or are slow, probably those of {place}"));
+        self.row.waiting(format!(
+            "it waits for its turn: other readings hang or are slow, probably those of {place}"
+        ));
         worker.await
     }
 
@@ -66,12 +70,14 @@ impl Item {
     fn start(&self, worker: Worker) -> std::io::Result<oneshot::Receiver<Ended>> {
         let (end, ended) = oneshot::channel();
         let rounds = self.rounds.clone();
-        thread::Builder::new().name(self.source.to_owned()).spawn(move || {
-            let _worker = worker;
-            if let Some(rounds) = rounds.upgrade() {
-                let _ = end.send(lock(&rounds).run());
-            }
-        })?;
+        thread::Builder::new()
+            .name(self.source.to_owned())
+            .spawn(move || {
+                let _worker = worker;
+                if let Some(rounds) = rounds.upgrade() {
+                    let _ = end.send(lock(&rounds).run());
+                }
+            })?;
         Ok(ended)
     }
 }

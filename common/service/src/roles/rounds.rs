@@ -33,7 +33,12 @@ pub(super) struct Ended {
 impl Rounds {
     /// Runs one round and reports it. Blocks.
     pub(super) fn run(&mut self) -> Ended {
-        let Rounds { poll, results, row, settle } = self;
+        let Rounds {
+            poll,
+            results,
+            row,
+            settle,
+        } = self;
         let _last = Last { row, settle };
         let started = Timestamp::now();
         row.began(started, poll.deadline);
@@ -48,12 +53,14 @@ impl Rounds {
         poll.ended(results, row, started);
         Ended {
             pause: poll.interval().unwrap_or_default().saturating_sub(took),
-            is_unanswered: outcome.is_err_and(|failure| failure.kind == FailureKind::Timeout || took > UNANSWERED),
+            is_unanswered: outcome
+                .is_err_and(|failure| failure.kind == FailureKind::Timeout || took > UNANSWERED),
         }
     }
 }
 
-/// What is done at the end of a round, also of one that panics: its source is then reported as `lost`.
+/// What is done at the end of a round, also of one that panics: its source is then reported as
+/// `lost`.
 struct Last<'a> {
     row: &'a SourceHandle,
     settle: &'a watch::Sender<bool>,
@@ -62,8 +69,10 @@ struct Last<'a> {
 impl Drop for Last<'_> {
     fn drop(&mut self) {
         if thread::panicking() {
-            self.row.failed(FailureKind::Lost, Timestamp::now(), Duration::ZERO);
+            self.row
+                .failed(FailureKind::Lost, Timestamp::now(), Duration::ZERO);
         }
-        self.settle.send_if_modified(|settled| !std::mem::replace(settled, true));
+        self.settle
+            .send_if_modified(|settled| !std::mem::replace(settled, true));
     }
 }

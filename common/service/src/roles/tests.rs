@@ -27,7 +27,9 @@ struct FailingRole {
 
 impl FailingRole {
     fn new(health: &Health) -> Arc<FailingRole> {
-        Arc::new(FailingRole { results: Results::new("failing", health) })
+        Arc::new(FailingRole {
+            results: Results::new("failing", health),
+        })
     }
 }
 
@@ -41,7 +43,9 @@ impl Role for FailingRole {
     }
 
     fn polls(self: Arc<Self>) -> Vec<Poll> {
-        vec![Poll::on_scrape("live", |_now| Err(Failure::new(FailureKind::Denied, "read", "the machine")))]
+        vec![Poll::on_scrape("live", |_now| {
+            Err(Failure::new(FailureKind::Denied, "read", "the machine"))
+        })]
     }
 
     fn explain(&self, _now: Timestamp) -> String {
@@ -49,7 +53,8 @@ impl Role for FailingRole {
     }
 
     fn answer(&self, asked: &Head, _now: Timestamp) -> Option<Reply> {
-        (asked.path() == "/v1/example").then(|| Box::pin(std::future::ready(Answer::text(200, "none"))) as Reply)
+        (asked.path() == "/v1/example")
+            .then(|| Box::pin(std::future::ready(Answer::text(200, "none"))) as Reply)
     }
 }
 
@@ -109,7 +114,9 @@ fn start(poll: Option<Poll>) -> Running {
 
 impl Running {
     async fn page(&self, budget: Duration) -> String {
-        tokio::time::timeout(TIMEOUT, self.roles.page(budget)).await.expect("a page never hangs")
+        tokio::time::timeout(TIMEOUT, self.roles.page(budget))
+            .await
+            .expect("a page never hangs")
     }
 
     /// Scrapes until a page has `line`.
@@ -119,7 +126,9 @@ impl Running {
                 tokio::task::yield_now().await;
             }
         };
-        tokio::time::timeout(TIMEOUT, seen).await.unwrap_or_else(|_| panic!("never seen: {line}"));
+        tokio::time::timeout(TIMEOUT, seen)
+            .await
+            .unwrap_or_else(|_| panic!("never seen: {line}"));
     }
 }
 
@@ -129,14 +138,22 @@ async fn a_read_that_hangs_is_reported_as_blocked_and_not_repeated() {
     running.open.send(()).unwrap();
     let page = running.page(TIMEOUT).await;
     assert!(page.contains("\ntest_reads_total 1\n"), "{page}");
-    assert!(page.contains("gjallarhorn_series_dropped{role=\"blocking\"} 1"), "the sample given twice: {page}");
+    assert!(
+        page.contains("gjallarhorn_series_dropped{role=\"blocking\"} 1"),
+        "the sample given twice: {page}"
+    );
 
     for _ in 0..3 {
         let page = running.page(Duration::from_millis(1)).await;
         assert!(!page.contains("\ntest_reads_total 2\n"), "{page}");
         for item in ["", "tank"] {
             let labels = format!("role=\"blocking\",source=\"live\",item=\"{item}\"");
-            assert!(page.contains(&format!("gjallarhorn_source_state{{{labels},state=\"blocked\"}} 1")), "{page}");
+            assert!(
+                page.contains(&format!(
+                    "gjallarhorn_source_state{{{labels},state=\"blocked\"}} 1"
+                )),
+                "{page}"
+            );
             assert!(page.contains(&format!("gjallarhorn_source_up{{{labels}}} 0")));
         }
         let once = r#"errors_total{role="blocking",source="live",item=""} 1"#;
@@ -145,18 +162,35 @@ async fn a_read_that_hangs_is_reported_as_blocked_and_not_repeated() {
 
     running.open.send(()).unwrap();
     running.open.send(()).unwrap();
-    let healed = async { while !running.page(TIMEOUT).await.contains("\ntest_reads_total 3\n") {} };
+    let healed = async {
+        while !running
+            .page(TIMEOUT)
+            .await
+            .contains("\ntest_reads_total 3\n")
+        {}
+    };
     tokio::time::timeout(TIMEOUT, healed).await.unwrap();
-    assert_eq!(running.role.reads.load(Ordering::Relaxed), 3, "one before, the one that hung, one after");
+    assert_eq!(
+        running.role.reads.load(Ordering::Relaxed),
+        3,
+        "one before, the one that hung, one after"
+    );
 }
 
 #[tokio::test]
 async fn a_failed_read_is_reported_and_is_not_a_success() {
     let health = Health::new("1");
     let roles = Roles::start(vec![FailingRole::new(&health)], &health).unwrap();
-    let page = tokio::time::timeout(TIMEOUT, roles.page(TIMEOUT)).await.unwrap();
+    let page = tokio::time::timeout(TIMEOUT, roles.page(TIMEOUT))
+        .await
+        .unwrap();
     let labels = "role=\"failing\",source=\"live\",item=\"\"";
-    assert!(page.contains(&format!("gjallarhorn_source_state{{{labels},state=\"denied\"}} 1")), "{page}");
+    assert!(
+        page.contains(&format!(
+            "gjallarhorn_source_state{{{labels},state=\"denied\"}} 1"
+        )),
+        "{page}"
+    );
     assert!(page.contains(&format!("gjallarhorn_source_up{{{labels}}} 0")));
     assert!(!page.contains(&format!("last_success_timestamp_seconds{{{labels}}}")));
 }
@@ -194,7 +228,9 @@ async fn a_round_can_change_the_interval() {
         Ok(())
     });
     let running = start(Some(poll.paced_by(&pace)));
-    running.until(r#"gjallarhorn_source_interval_seconds{role="blocking",source="slow",item=""} 1800"#).await;
+    running
+        .until(r#"gjallarhorn_source_interval_seconds{role="blocking",source="slow",item=""} 1800"#)
+        .await;
 }
 
 #[tokio::test]
@@ -219,20 +255,34 @@ async fn a_poll_beyond_its_deadline_is_blocked_then_timeout_then_ok() {
     });
     let poll = poll.deadline(Duration::from_millis(200));
     let running = start(Some(poll));
-    assert_eq!((running.roles.readiness())(), Err("1 polls have not finished their first round".into()));
-    let state = |word: &str| format!(r#"state{{role="blocking",source="slow",item="",state="{word}"}} 1"#);
+    assert_eq!(
+        (running.roles.readiness())(),
+        Err("1 polls have not finished their first round".into())
+    );
+    let state =
+        |word: &str| format!(r#"state{{role="blocking",source="slow",item="",state="{word}"}} 1"#);
     running.until(&state("blocked")).await;
     running.roles.settled().await;
-    assert_eq!((running.roles.readiness())(), Ok(()), "a source that hangs does not delay the start");
+    assert_eq!(
+        (running.roles.readiness())(),
+        Ok(()),
+        "a source that hangs does not delay the start"
+    );
     // The deadline may pass before the thread has begun.
     while begun.load(Ordering::Relaxed) == 0 {
         tokio::task::yield_now().await;
     }
     running.until(&state("blocked")).await;
-    assert_eq!(begun.load(Ordering::Relaxed), 1, "no other round begins while one hangs");
+    assert_eq!(
+        begun.load(Ordering::Relaxed),
+        1,
+        "no other round begins while one hangs"
+    );
 
     open.send(()).unwrap();
-    running.until(r#"errors_total{role="blocking",source="slow",item=""} 2"#).await;
+    running
+        .until(r#"errors_total{role="blocking",source="slow",item=""} 2"#)
+        .await;
     // Without a sender, every further round ends at once.
     drop(open);
     running.until(&state("ok")).await;
@@ -243,17 +293,37 @@ async fn a_poll_continues_after_a_failure() {
     let mut rounds = 0;
     let poll = Poll::every(Duration::from_millis(1), "flaky", move |_now| {
         rounds += 1;
-        if rounds < 3 { Err(Failure::new(FailureKind::Denied, "read", "/dev/zfs")) } else { Ok(()) }
+        if rounds < 3 {
+            Err(Failure::new(FailureKind::Denied, "read", "/dev/zfs"))
+        } else {
+            Ok(())
+        }
     });
     let running = start(Some(poll));
-    running.until(r#"errors_total{role="blocking",source="flaky",item=""} 2"#).await;
-    running.until(r#"gjallarhorn_source_up{role="blocking",source="flaky",item=""} 1"#).await;
+    running
+        .until(r#"errors_total{role="blocking",source="flaky",item=""} 2"#)
+        .await;
+    running
+        .until(r#"gjallarhorn_source_up{role="blocking",source="flaky",item=""} 1"#)
+        .await;
 }
 
 fn blocking_role(health: &Health, poll: Option<Poll>) -> (Arc<BlockingRole>, Sender<()>) {
-    let ((open, gate), reads, results) = (channel(), Arc::default(), Results::new("blocking", health));
-    let polls = [live(&results, &reads, gate)].into_iter().chain(poll).collect();
-    (Arc::new(BlockingRole { health: health.clone(), results, reads, polls: Mutex::new(polls) }), open)
+    let ((open, gate), reads, results) =
+        (channel(), Arc::default(), Results::new("blocking", health));
+    let polls = [live(&results, &reads, gate)]
+        .into_iter()
+        .chain(poll)
+        .collect();
+    (
+        Arc::new(BlockingRole {
+            health: health.clone(),
+            results,
+            reads,
+            polls: Mutex::new(polls),
+        }),
+        open,
+    )
 }
 
 #[tokio::test]
@@ -267,22 +337,39 @@ async fn a_new_role_replaces_the_old_one_and_ends_its_polls() {
     running.roles.settled().await;
 
     let (new, open) = blocking_role(&running.role.health, None);
-    running.roles.put(Arc::clone(&new) as Arc<dyn Role>).unwrap();
+    running
+        .roles
+        .put(Arc::clone(&new) as Arc<dyn Role>)
+        .unwrap();
     let gone = tokio::task::spawn_blocking(move || ended.recv_timeout(TIMEOUT));
     let gone = gone.await.unwrap();
-    assert_eq!(gone, Err(std::sync::mpsc::RecvTimeoutError::Disconnected), "the old poll's thread has ended");
+    assert_eq!(
+        gone,
+        Err(std::sync::mpsc::RecvTimeoutError::Disconnected),
+        "the old poll's thread has ended"
+    );
 
     open.send(()).unwrap();
     let page = running.page(TIMEOUT).await;
     assert!(page.contains("\ntest_reads_total 1\n"), "{page}");
-    assert_eq!((running.role.reads.load(Ordering::Relaxed), new.reads.load(Ordering::Relaxed)), (0, 1));
+    assert_eq!(
+        (
+            running.role.reads.load(Ordering::Relaxed),
+            new.reads.load(Ordering::Relaxed)
+        ),
+        (0, 1)
+    );
 }
 
 #[tokio::test]
 async fn a_source_whose_round_panics_is_lost_and_others_are_not() {
-    let poll = Poll::every(Duration::from_millis(1), "broken", |_now| panic!("on purpose"));
+    let poll = Poll::every(Duration::from_millis(1), "broken", |_now| {
+        panic!("on purpose")
+    });
     let running = start(Some(poll));
-    running.until(r#"state{role="blocking",source="broken",item="",state="lost"} 1"#).await;
+    running
+        .until(r#"state{role="blocking",source="broken",item="",state="lost"} 1"#)
+        .await;
     running.roles.settled().await;
 }
 
@@ -290,7 +377,11 @@ async fn a_source_whose_round_panics_is_lost_and_others_are_not() {
 async fn a_role_serves_only_its_own_paths() {
     let health = Health::new("test");
     let roles = Roles::start(vec![FailingRole::new(&health)], &health).unwrap();
-    let about = crate::http::About { name: "test", version: "1", about: "A test." };
+    let about = crate::http::About {
+        name: "test",
+        version: "1",
+        about: "A test.",
+    };
     let site = crate::http::Site::new(about).fallback(roles.answers());
     let listeners = crate::http::Listeners::bind(&["127.0.0.1:0".to_owned()]).unwrap();
     let address = listeners.addresses()[0];
@@ -308,7 +399,10 @@ async fn a_role_serves_only_its_own_paths() {
         stream.write_all(request.as_bytes()).await.unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).await.unwrap();
-        assert!(answer.starts_with(&format!("HTTP/1.1 {expected} ")), "{asked}: {answer}");
+        assert!(
+            answer.starts_with(&format!("HTTP/1.1 {expected} ")),
+            "{asked}: {answer}"
+        );
     }
 }
 
@@ -320,22 +414,31 @@ fn sample(of: &str) -> Snapshot {
 }
 
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_000_000 + seconds), Duration::from_secs(seconds))
+    Timestamp::at(
+        Duration::from_secs(1_000_000 + seconds),
+        Duration::from_secs(seconds),
+    )
 }
 
 #[test]
 fn samples_are_shown_for_three_intervals_or_for_stale_after() {
     let results = Results::new("failing", &Health::new("1"));
     let minute = Duration::from_secs(60);
-    Poll::every(minute, "short", |_now| Ok(())).stale_after(minute).declare_in(&results);
-    Poll::every(minute, "long", |_now| Ok(())).stale_after(10 * minute).declare_in(&results);
+    Poll::every(minute, "short", |_now| Ok(()))
+        .stale_after(minute)
+        .declare_in(&results);
+    Poll::every(minute, "long", |_now| Ok(()))
+        .stale_after(10 * minute)
+        .declare_in(&results);
     for source in ["short", "long"] {
         results.put(source, "", at(0), sample(source));
     }
     results.put("undeclared", "", at(0), sample("other"));
     let shown = |now| results.current(at(now), &[]).len();
     assert_eq!([0, 179, 180, 599, 600].map(shown), [2, 2, 1, 1, 0]);
-    assert!(results.is_current("long", at(0), at(599)) && !results.is_current("long", at(0), at(600)));
+    assert!(
+        results.is_current("long", at(0), at(599)) && !results.is_current("long", at(0), at(600))
+    );
 }
 
 #[test]
@@ -348,9 +451,21 @@ fn an_item_can_be_cleared_and_withdrawn() {
         results.report("pools", item, at(0), None);
     }
     results.clear("pools", "tank");
-    assert_eq!((results.current(at(0), &[]).len(), results.health(at(0)).len()), (1, 2));
+    assert_eq!(
+        (
+            results.current(at(0), &[]).len(),
+            results.health(at(0)).len()
+        ),
+        (1, 2)
+    );
     results.withdraw("pools", "usb");
-    assert_eq!((results.current(at(0), &[]).len(), results.health(at(0)).len()), (0, 1));
+    assert_eq!(
+        (
+            results.current(at(0), &[]).len(),
+            results.health(at(0)).len()
+        ),
+        (0, 1)
+    );
 }
 
 /// A round at a scrape that puts no samples also removes those of the scrape before.

@@ -1,9 +1,11 @@
-//! Pure: adds marked lines to the configuration file, and removes them again. Not a byte of the rest changes.
+//! Pure: adds marked lines to the configuration file, and removes them again. Not a byte of the
+//! rest changes.
 
 use std::path::Path;
 
 /// The line before those that `setup` adds.
-pub const BEGIN: &str = "# Added by `gjallarhorn-exporter setup`. `setup --undo` deletes everything from here";
+pub const BEGIN: &str =
+    "# Added by `gjallarhorn-exporter setup`. `setup --undo` deletes everything from here";
 /// The line after them.
 pub const END: &str = "# to here.";
 
@@ -15,7 +17,8 @@ pub struct ConfigFile<'a, Config> {
     pub text: &'a str,
     /// The role's section of it.
     pub section: &'a Config,
-    /// The role's section in an edited text; `None` if that is invalid, or if another section has changed.
+    /// The role's section in an edited text; `None` if that is invalid, or if another section has
+    /// changed.
     pub section_in: &'a dyn Fn(&str) -> Option<Config>,
 }
 
@@ -31,12 +34,16 @@ pub struct Edit {
 /// The text with a new section at its end.
 #[must_use]
 pub fn appended(text: &str, section: &str) -> String {
-    let gap = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
+    let gap = if text.is_empty() || text.ends_with('\n') {
+        ""
+    } else {
+        "\n"
+    };
     format!("{text}{gap}{BEGIN}\n{section}{END}\n")
 }
 
-/// The text without the marked lines, and those lines. `None` if an end is missing: the block would then reach into what somebody else
-/// wrote.
+/// The text without the marked lines, and those lines. `None` if an end is missing: the block would
+/// then reach into what somebody else wrote.
 #[must_use]
 pub fn without_additions(text: &str) -> Option<(String, String)> {
     let (mut rest, mut removed, mut is_added) = (String::new(), String::new(), false);
@@ -54,11 +61,20 @@ mod tests {
 
     #[test]
     fn only_whole_additions_are_removed() {
-        let edited = appended(&appended("zfs: {}", "backup: {}\n"), "house:\n  network: {}\n");
+        let edited = appended(
+            &appended("zfs: {}", "backup: {}\n"),
+            "house:\n  network: {}\n",
+        );
         let (rest, removed) = without_additions(&edited).unwrap();
         assert_eq!(rest, "zfs: {}\n");
-        assert!(removed.contains("backup:") && removed.contains("network:"), "{removed}");
+        assert!(
+            removed.contains("backup:") && removed.contains("network:"),
+            "{removed}"
+        );
         assert_eq!(without_additions(&edited.replace(END, "")), None);
-        assert_eq!(without_additions("zfs: {}\n"), Some(("zfs: {}\n".into(), String::new())));
+        assert_eq!(
+            without_additions("zfs: {}\n"),
+            Some(("zfs: {}\n".into(), String::new()))
+        );
     }
 }

@@ -26,12 +26,18 @@ impl Groups {
     /// The id of the group with this name.
     #[must_use]
     pub fn id(&self, name: &str) -> Option<u32> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, id)| *id)
+        self.0
+            .iter()
+            .find(|(known, _)| known == name)
+            .map(|(_, id)| *id)
     }
 
     /// The name of the group with this id.
     #[must_use]
     pub fn name(&self, id: u32) -> Option<&str> {
-        self.0.iter().find(|(_, known)| *known == id).map(|(name, _)| name.as_str())
+        self.0
+            .iter()
+            .find(|(_, known)| *known == id)
+            .map(|(name, _)| name.as_str())
     }
 }

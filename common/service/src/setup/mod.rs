@@ -1,5 +1,5 @@
-//! What the roles share for their parts of `gjallarhorn-exporter setup`. A role only asks and plans: the program makes the changes,
-//! after the user has agreed to all of them.
+//! What the roles share for their parts of `gjallarhorn-exporter setup`. A role only asks and
+//! plans: the program makes the changes, after the user has agreed to all of them.
 
 mod config_file;
 mod groups;
@@ -62,7 +62,10 @@ pub struct Right {
 impl Right {
     /// The setting with its reason.
     pub fn new(setting: impl Into<String>, why: impl Into<String>) -> Right {
-        Right { setting: setting.into(), why: why.into() }
+        Right {
+            setting: setting.into(),
+            why: why.into(),
+        }
     }
 }
 
@@ -72,8 +75,14 @@ impl Setup<'_> {
     /// # Errors
     /// The output cannot be written.
     pub fn print(&mut self, text: &str) -> Result<(), SetupError> {
-        match self.output.write_all(text.as_bytes()).and_then(|()| self.output.flush()) {
-            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(SetupError::Terminal(error)),
+        match self
+            .output
+            .write_all(text.as_bytes())
+            .and_then(|()| self.output.flush())
+        {
+            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+                Err(SetupError::Terminal(error))
+            }
             _ => Ok(()),
         }
     }
@@ -85,7 +94,10 @@ impl Setup<'_> {
     pub fn ask(&mut self, question: &str) -> Result<Option<String>, SetupError> {
         self.print(question)?;
         let mut answer = String::new();
-        let count = self.input.read_line(&mut answer).map_err(SetupError::Terminal)?;
+        let count = self
+            .input
+            .read_line(&mut answer)
+            .map_err(SetupError::Terminal)?;
         if count == 0 {
             self.print("\nThere is no answer on standard input. In a script, use --yes.\n")?;
         }
@@ -97,11 +109,16 @@ impl Setup<'_> {
     /// # Errors
     /// The terminal cannot be used.
     pub fn confirm(&mut self, question: &str, default: bool) -> Result<bool, SetupError> {
-        let answer = self.ask(&format!("{question} {} ", if default { "[Y/n]" } else { "[y/N]" }))?;
-        Ok(answer.is_some_and(|answer| match answer.to_lowercase().as_str() {
-            "" => default,
-            answer => matches!(answer, "y" | "yes"),
-        }))
+        let answer = self.ask(&format!(
+            "{question} {} ",
+            if default { "[Y/n]" } else { "[y/N]" }
+        ))?;
+        Ok(
+            answer.is_some_and(|answer| match answer.to_lowercase().as_str() {
+                "" => default,
+                answer => matches!(answer, "y" | "yes"),
+            }),
+        )
     }
 }
 
@@ -120,7 +137,9 @@ pub fn current(path: &Path) -> Result<Option<String>, Failure> {
 /// The lines of a file, as they are shown to the user.
 #[must_use]
 pub fn indented(text: &str) -> String {
-    text.lines().map(|line| format!("    {line}").trim_end().to_owned() + "\n").collect()
+    text.lines()
+        .map(|line| format!("    {line}").trim_end().to_owned() + "\n")
+        .collect()
 }
 
 #[cfg(test)]
@@ -132,7 +151,12 @@ mod tests {
     fn enter_is_the_default_and_no_answer_is_no() {
         let answers = ["\n", "Y\n", "yes\n", "n\n", "maybe\n", ""];
         let confirmed = |default| {
-            answers.map(|answer| with_setup(Path::new("/"), answer, |setup| setup.confirm("Go?", default).unwrap()).0)
+            answers.map(|answer| {
+                with_setup(Path::new("/"), answer, |setup| {
+                    setup.confirm("Go?", default).unwrap()
+                })
+                .0
+            })
         };
         assert_eq!(confirmed(true), [true, true, true, false, false, false]);
         assert_eq!(confirmed(false), [false, true, true, false, false, false]);

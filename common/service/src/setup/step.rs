@@ -29,13 +29,20 @@ pub enum Step {
 impl Step {
     /// Runs a command whose errors need no advice.
     pub fn run(command: impl Into<String>) -> Step {
-        Step::Run { command: command.into(), advice: None }
+        Step::Run {
+            command: command.into(),
+            advice: None,
+        }
     }
 
     /// The command, if this step is one.
     #[must_use]
     pub fn command(&self) -> Option<&str> {
-        if let Step::Run { command, .. } = self { Some(command) } else { None }
+        if let Step::Run { command, .. } = self {
+            Some(command)
+        } else {
+            None
+        }
     }
 
     /// Makes the change. Blocks.
@@ -43,7 +50,8 @@ impl Step {
     /// # Errors
     /// The file cannot be changed, or the command fails.
     pub fn apply(&self) -> Result<(), SetupError> {
-        let failed = |path: &Path, error: io::Error| format!("cannot change {}: {error}", path.display());
+        let failed =
+            |path: &Path, error: io::Error| format!("cannot change {}: {error}", path.display());
         let done = match self {
             Step::Write(path, text) => {
                 let folder = path.parent().unwrap_or(Path::new("/"));
@@ -56,8 +64,14 @@ impl Step {
                 _ => Ok(()),
             },
             Step::DeleteEmptyFolder(path) => fs::remove_dir(path).or(Ok(())),
-            Step::Run { command, advice: None } => run(command),
-            Step::Run { command, advice: Some(advice) } => run(command).map_err(|error| format!("{advice}: {error}")),
+            Step::Run {
+                command,
+                advice: None,
+            } => run(command),
+            Step::Run {
+                command,
+                advice: Some(advice),
+            } => run(command).map_err(|error| format!("{advice}: {error}")),
         };
         done.map_err(SetupError::Failed)
     }
@@ -66,10 +80,16 @@ impl Step {
 fn run(command: &str) -> Result<(), String> {
     let mut words = command.split(' ');
     let program = words.next().unwrap_or_default();
-    let output =
-        Command::new(program).args(words).output().map_err(|error| format!("cannot start {program}: {error}"))?;
+    let output = Command::new(program)
+        .args(words)
+        .output()
+        .map_err(|error| format!("cannot start {program}: {error}"))?;
     let error = String::from_utf8_lossy(&output.stderr);
-    if output.status.success() { Ok(()) } else { Err(format!("`{command}` failed: {}", error.trim())) }
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(format!("`{command}` failed: {}", error.trim()))
+    }
 }
 
 #[cfg(test)]
@@ -80,7 +100,9 @@ mod tests {
     fn a_folder_is_deleted_only_after_its_last_file() {
         let host = tempfile::tempdir().unwrap();
         let folder = host.path().join("a/b");
-        ["ours", "theirs"].iter().for_each(|name| Step::Write(folder.join(name), "x".into()).apply().unwrap());
+        ["ours", "theirs"]
+            .iter()
+            .for_each(|name| Step::Write(folder.join(name), "x".into()).apply().unwrap());
         let is_left = ["ours", "ours", "theirs"].map(|name| {
             Step::Delete(folder.join(name)).apply().unwrap();
             Step::DeleteEmptyFolder(folder.clone()).apply().unwrap();
@@ -92,7 +114,13 @@ mod tests {
     #[test]
     fn a_command_that_fails_is_named_with_its_advice() {
         assert!(Step::run("test 1 = 1").apply().is_ok());
-        let step = Step::Run { command: "test 1 = 2".into(), advice: Some("Its log: x".into()) };
-        assert_eq!(step.apply().unwrap_err().to_string(), "Its log: x: `test 1 = 2` failed: ");
+        let step = Step::Run {
+            command: "test 1 = 2".into(),
+            advice: Some("Its log: x".into()),
+        };
+        assert_eq!(
+            step.apply().unwrap_err().to_string(),
+            "Its log: x: `test 1 = 2` failed: "
+        );
     }
 }

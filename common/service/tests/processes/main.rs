@@ -30,7 +30,9 @@ fn main() -> ExitCode {
 
 fn run(filter: Option<&String>) -> ExitCode {
     let tests = child::TESTS.iter().chain(program::TESTS);
-    for (name, test) in tests.filter(|(name, _)| filter.is_none_or(|filter| name.contains(filter.as_str()))) {
+    for (name, test) in
+        tests.filter(|(name, _)| filter.is_none_or(|filter| name.contains(filter.as_str())))
+    {
         // A failed assertion ends the program with its message and an exit code for cargo.
         test();
         println!("test {name} ... ok");
@@ -47,7 +49,10 @@ fn until<T>(what: &str, mut ready: impl FnMut() -> Option<T>) -> T {
         if let Some(value) = ready() {
             return value;
         }
-        #[expect(clippy::disallowed_methods, reason = "between two looks at a state that another process changes")]
+        #[expect(
+            clippy::disallowed_methods,
+            reason = "between two looks at a state that another process changes"
+        )]
         std::thread::sleep(PAUSE);
     }
     panic!("this never came: {what}");
@@ -67,7 +72,11 @@ impl Fifo {
     /// Lets readers continue while the returned file is open.
     fn release(&self) -> File {
         // Opening a FIFO for reading and writing never blocks.
-        OpenOptions::new().read(true).write(true).open(&self.path).unwrap()
+        OpenOptions::new()
+            .read(true)
+            .write(true)
+            .open(&self.path)
+            .unwrap()
     }
 }
 

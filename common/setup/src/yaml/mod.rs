@@ -1,7 +1,9 @@
-//! Adds list items and keys to somebody's YAML file, and removes the items again. All other bytes stay.
+//! Adds list items and keys to somebody's YAML file, and removes the items again. All other bytes
+//! stay.
 //!
-//! [`nodes`] finds the place and [`splice`] proposes new texts. A text is taken only if a second parser, the one that Prometheus'
-//! own is derived from, reads from it exactly the old content with the intended change.
+//! [`nodes`] finds the place and [`splice`] proposes new texts. A text is taken only if a second
+//! parser, the one that Prometheus' own is derived from, reads from it exactly the old content with
+//! the intended change.
 
 mod keys;
 mod nodes;
@@ -48,12 +50,21 @@ impl Edit {
     /// `path` has dots between its parts.
     pub fn new(action: Action, path: &str, item: impl Into<String>, comment: &str) -> Edit {
         let path = path.split('.').map(str::to_owned).collect();
-        Edit { action, path, item: item.into(), comment: comment.to_owned(), key: None }
+        Edit {
+            action,
+            path,
+            item: item.into(),
+            comment: comment.to_owned(),
+            key: None,
+        }
     }
 
     /// The same, with the key by which the item is found again.
     pub fn known_by(self, key: &str) -> Edit {
-        Edit { key: Some(key.to_owned()), ..self }
+        Edit {
+            key: Some(key.to_owned()),
+            ..self
+        }
     }
 
     pub(crate) fn comment(&self) -> &str {
@@ -63,9 +74,14 @@ impl Edit {
     /// The text with this change.
     ///
     /// # Errors
-    /// The text is no YAML, or has a shape that cannot be changed. The error then says what a person should write.
+    /// The text is no YAML, or has a shape that cannot be changed. The error then says what a
+    /// person should write.
     pub fn apply(&self, text: &str) -> Result<String> {
-        if self.action == Action::Remove { self.remove(text, &self.path) } else { self.add(text) }
+        if self.action == Action::Remove {
+            self.remove(text, &self.path)
+        } else {
+            self.add(text)
+        }
     }
 
     /// The text without this change, also if a person has moved the item or edited it.
@@ -75,27 +91,45 @@ impl Edit {
     pub fn revert(&self, text: &str) -> Result<String> {
         let tree = tree(text)?;
         if self.action == Action::Remove {
-            return if self.position(&tree, &self.path)?.is_some() { Ok(text.to_owned()) } else { self.add(text) };
+            return if self.position(&tree, &self.path)?.is_some() {
+                Ok(text.to_owned())
+            } else {
+                self.add(text)
+            };
         }
         let mut paths = vec![Vec::new()];
         for name in &self.path {
             let longer = |path: Vec<String>| {
                 let count = at(&tree, &path).as_sequence().map(Vec::len);
-                let names =
-                    count.map_or_else(|| vec![name.clone()], |count| (0..count).map(|one| one.to_string()).collect());
-                names.into_iter().map(move |name| [&path[..], &[name]].concat())
+                let names = count.map_or_else(
+                    || vec![name.clone()],
+                    |count| (0..count).map(|one| one.to_string()).collect(),
+                );
+                names
+                    .into_iter()
+                    .map(move |name| [&path[..], &[name]].concat())
             };
             paths = paths.into_iter().flat_map(longer).collect();
         }
-        paths.iter().try_fold(text.to_owned(), |text, path| self.remove(&text, path))
+        paths
+            .iter()
+            .try_fold(text.to_owned(), |text, path| self.remove(&text, path))
     }
 
     fn add(&self, text: &str) -> Result<String> {
         let (value, mut wanted) = (tree(&self.item)?, tree(text)?);
-        let (flow, is_first) = (serde_json::to_string(&value)?, self.action == Action::Prepend);
-        let item = splice::Item { block: &self.item, flow, comment: &self.comment, is_first };
-        let edited =
-            list(&mut wanted, &self.path).map(|list| list.insert(if is_first { 0 } else { list.len() }, value));
+        let (flow, is_first) = (
+            serde_json::to_string(&value)?,
+            self.action == Action::Prepend,
+        );
+        let item = splice::Item {
+            block: &self.item,
+            flow,
+            comment: &self.comment,
+            is_first,
+        };
+        let edited = list(&mut wanted, &self.path)
+            .map(|list| list.insert(if is_first { 0 } else { list.len() }, value));
         edited.and_then(|()| choose(text, wanted, |text| splice::added(text, &self.path, &item))).with_context(|| {
             format!(
                 "`{}` is written in a way that cannot be changed safely, such as an alias. Add this at its {}, and run the command \
@@ -109,7 +143,9 @@ impl Edit {
 
     fn remove(&self, text: &str, path: &[String]) -> Result<String> {
         let mut wanted = tree(text)?;
-        let Some(number) = self.position(&wanted, path)? else { return Ok(text.to_owned()) };
+        let Some(number) = self.position(&wanted, path)? else {
+            return Ok(text.to_owned());
+        };
         let edited = list(&mut wanted, path).map(|list| list.remove(number));
         let proposals = |text: &str| splice::removed(text, path, number).unwrap_or_default();
         edited.and_then(|_| choose(text, wanted, proposals)).with_context(|| {
@@ -124,7 +160,9 @@ impl Edit {
 
     fn position(&self, root: &Value, path: &[String]) -> Result<Option<usize>> {
         let own = tree(&self.item)?;
-        let is_own = |item: &Value| *item == own || self.key.as_ref().is_some_and(|key| item[key] == own[key]);
+        let is_own = |item: &Value| {
+            *item == own || self.key.as_ref().is_some_and(|key| item[key] == own[key])
+        };
         Ok(items(at(root, path)).iter().position(is_own))
     }
 }
@@ -158,7 +196,10 @@ pub fn quoted(text: &str) -> String {
 
 /// Null if there is no such node.
 fn at<'a>(root: &'a Value, path: &[String]) -> &'a Value {
-    path.iter().fold(root, |node, name| name.parse::<usize>().map_or_else(|_| &node[name], |number| &node[number]))
+    path.iter().fold(root, |node, name| {
+        name.parse::<usize>()
+            .map_or_else(|_| &node[name], |number| &node[number])
+    })
 }
 
 /// The list at a path, which is created if it is missing.
@@ -179,14 +220,20 @@ fn list<'a>(mut node: &'a mut Value, path: &[String]) -> Option<&'a mut Vec<Valu
     node.as_sequence_mut()
 }
 
-/// The first proposal with the wanted content. A byte order mark stays, and so does the lack of a last line break.
+/// The first proposal with the wanted content. A byte order mark stays, and so does the lack of a
+/// last line break.
 fn choose(text: &str, wanted: Value, proposals: impl Fn(&str) -> Vec<String>) -> Option<String> {
     let body = text.trim_start_matches('\u{feff}');
     let mark = &text[..text.len() - body.len()];
-    let lacking = if body.is_empty() || body.ends_with('\n') { "" } else { splice::line_break(body) };
+    let lacking = if body.is_empty() || body.ends_with('\n') {
+        ""
+    } else {
+        splice::line_break(body)
+    };
     let wanted = without_empty_lists(wanted);
     let proposals = proposals(&format!("{body}{lacking}")).into_iter();
-    let mut whole = proposals.map(|new| format!("{mark}{}", new.strip_suffix(lacking).unwrap_or(&new)));
+    let mut whole =
+        proposals.map(|new| format!("{mark}{}", new.strip_suffix(lacking).unwrap_or(&new)));
     whole.find(|new| tree(new).is_ok_and(|tree| without_empty_lists(tree) == wanted))
 }
 
@@ -195,9 +242,12 @@ fn without_empty_lists(value: Value) -> Value {
     match value {
         Value::Sequence(items) if items.is_empty() => Value::Null,
         Value::Sequence(items) => items.into_iter().map(without_empty_lists).collect(),
-        Value::Mapping(mapping) => {
-            Value::Mapping(mapping.into_iter().map(|(key, value)| (key, without_empty_lists(value))).collect())
-        }
+        Value::Mapping(mapping) => Value::Mapping(
+            mapping
+                .into_iter()
+                .map(|(key, value)| (key, without_empty_lists(value)))
+                .collect(),
+        ),
         other => other,
     }
 }

@@ -10,7 +10,8 @@ const DEPTH: usize = 100;
 pub(super) struct Node {
     pub(super) shape: Shape,
     pub(super) start: usize,
-    /// Of a scalar its end, of a flow collection its closing bracket, of a block collection what follows it.
+    /// Of a scalar its end, of a flow collection its closing bracket, of a block collection what
+    /// follows it.
     pub(super) end: usize,
     /// Whether it is written in brackets, or is inside of some.
     pub(super) is_flow: bool,
@@ -37,11 +38,18 @@ impl Node {
         for event in Parser::new_from_str(text) {
             let (event, span) = event.ok()?;
             let (start, end) = (byte(span.start.index()), byte(span.end.index()));
-            let node = |shape| Node { shape, start, end, ..Node::default() };
+            let node = |shape| Node {
+                shape,
+                start,
+                end,
+                ..Node::default()
+            };
             let whole = match event {
                 Event::Scalar(value, ..) => node(Shape::Scalar(value.into_owned())),
                 Event::Alias(_) => node(Shape::Alias),
-                Event::SequenceStart(..) | Event::MappingStart(..) if open.len() == DEPTH => return None,
+                Event::SequenceStart(..) | Event::MappingStart(..) if open.len() == DEPTH => {
+                    return None;
+                }
                 Event::SequenceStart(..) => {
                     open.push(node(Shape::List));
                     continue;
@@ -50,9 +58,11 @@ impl Node {
                     open.push(node(Shape::Mapping));
                     continue;
                 }
-                Event::SequenceEnd | Event::MappingEnd => {
-                    Node { end: start, is_flow: text[start..].starts_with([']', '}']), ..open.pop()? }
-                }
+                Event::SequenceEnd | Event::MappingEnd => Node {
+                    end: start,
+                    is_flow: text[start..].starts_with([']', '}']),
+                    ..open.pop()?
+                },
                 _ => continue,
             };
             match open.last_mut() {
@@ -66,9 +76,16 @@ impl Node {
     /// The key and the value of a mapping, or twice the item of a list with this number.
     pub(super) fn child(&self, name: &str) -> Option<(&Node, &Node)> {
         if self.shape == Shape::List {
-            return self.children.get(name.parse::<usize>().ok()?).map(|item| (item, item));
+            return self
+                .children
+                .get(name.parse::<usize>().ok()?)
+                .map(|item| (item, item));
         }
-        let mut pairs = self.children.iter().step_by(2).zip(self.children.iter().skip(1).step_by(2));
+        let mut pairs = self
+            .children
+            .iter()
+            .step_by(2)
+            .zip(self.children.iter().skip(1).step_by(2));
         pairs.find(|(key, _)| matches!(&key.shape, Shape::Scalar(text) if text == name))
     }
 

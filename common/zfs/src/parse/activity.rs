@@ -1,7 +1,8 @@
-//! What a device has done: its reads and writes, how long they took, trim and initialize. Also the dedup table of a pool.
+//! What a device has done: its reads and writes, how long they took, trim and initialize. Also the
+//! dedup table of a pool.
 //!
-//! The arrays are `vdev_stat_t`, `vdev_stat_ex_t`, `ddt_object_t` and `ddt_stat_t` of OpenZFS `include/sys/fs/zfs.h`. The words
-//! that are read here have had their places since 0.8.
+//! The arrays are `vdev_stat_t`, `vdev_stat_ex_t`, `ddt_object_t` and `ddt_stat_t` of OpenZFS
+//! `include/sys/fs/zfs.h`. The words that are read here have had their places since 0.8.
 
 use std::time::Duration;
 
@@ -63,7 +64,8 @@ pub struct Pass {
     pub total: u64,
 }
 
-/// Numbers of requests by their duration: bucket `n` has those from 2^n up to 2^(n+1) nanoseconds, the last one all longer ones.
+/// Numbers of requests by their duration: bucket `n` has those from 2^n up to 2^(n+1) nanoseconds,
+/// the last one all longer ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Latencies(pub Box<[u64; BUCKETS]>);
 
@@ -83,13 +85,21 @@ impl Latencies {
     /// The number of requests that took less than 2^`exponent` nanoseconds.
     #[must_use]
     pub fn below(&self, exponent: usize) -> u64 {
-        self.0.iter().take(exponent).fold(0, |sum, count| sum.saturating_add(*count))
+        self.0
+            .iter()
+            .take(exponent)
+            .fold(0, |sum, count| sum.saturating_add(*count))
     }
 
-    /// The time of all requests. As in `zpool iostat -l`, each counts with the middle of its bucket.
+    /// The time of all requests. As in `zpool iostat -l`, each counts with the middle of its
+    /// bucket.
     #[must_use]
     pub fn sum(&self) -> Duration {
-        let each = self.0.iter().enumerate().map(|(at, count)| u128::from(*count) * ((3 << at) / 2));
+        let each = self
+            .0
+            .iter()
+            .enumerate()
+            .map(|(at, count)| u128::from(*count) * ((3 << at) / 2));
         Duration::from_nanos_u128(each.sum::<u128>().min(Duration::MAX.as_nanos()))
     }
 }
@@ -102,9 +112,15 @@ impl Activity {
         let pass = |done: usize| {
             let state = usize::try_from(word(done + 2)?).ok()?.checked_sub(1)?;
             let since = word(done + 3).filter(|time| *time != 0);
-            Some(Pass { state: *PassState::ALL.get(state)?, since, done: word(done)?, total: word(done + 1)? })
+            Some(Pass {
+                state: *PassState::ALL.get(state)?,
+                since,
+                done: word(done)?,
+                total: word(done + 1)?,
+            })
         };
-        let [reads, writes] = HISTOGRAMS.map(|name| Latencies::read(device.list("vdev_stats_ex")?.words(name)?));
+        let [reads, writes] =
+            HISTOGRAMS.map(|name| Latencies::read(device.list("vdev_stats_ex")?.words(name)?));
         Activity {
             read: word(15),
             written: word(16),
@@ -137,10 +153,22 @@ impl DedupTable {
     pub(super) fn read(reply: &List<'_>) -> Option<Self> {
         let objects = reply.words("ddt_object_stats")?;
         let entries = objects.get(0)?;
-        // Up to 2.2 the sizes are those of one entry. Only the 48th word of `vdev_stats` tells the versions apart.
-        let factor = if reply.list("vdev_tree")?.words("vdev_stats")?.len() < 48 { entries } else { 1 };
+        // Up to 2.2 the sizes are those of one entry. Only the 48th word of `vdev_stats` tells the
+        // versions apart.
+        let factor = if reply.list("vdev_tree")?.words("vdev_stats")?.len() < 48 {
+            entries
+        } else {
+            1
+        };
         let size = |at| objects.get(at)?.checked_mul(factor);
-        let stored_and_referenced = reply.words("ddt_stats").and_then(|blocks| blocks.get(3).zip(blocks.get(7)));
-        Some(DedupTable { entries, on_disk: size(1)?, in_memory: size(2)?, stored_and_referenced })
+        let stored_and_referenced = reply
+            .words("ddt_stats")
+            .and_then(|blocks| blocks.get(3).zip(blocks.get(7)));
+        Some(DedupTable {
+            entries,
+            on_disk: size(1)?,
+            in_memory: size(2)?,
+            stored_and_referenced,
+        })
     }
 }

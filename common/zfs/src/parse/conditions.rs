@@ -1,12 +1,15 @@
 //! Evaluates the problems that `zpool status` reports, each one separately.
 //!
-//! `zpool status` prints only the first problem of its list (`check_status` in OpenZFS `lib/libzfs/libzfs_status.c`), so a
-//! resilver hides a suspended pool and a damaged file hides a failed disk. Here all are evaluated. A condition that cannot be
-//! evaluated is neither true nor false.
+//! `zpool status` prints only the first problem of its list (`check_status` in OpenZFS
+//! `lib/libzfs/libzfs_status.c`), so a resilver hides a suspended pool and a damaged file hides a
+//! failed disk. Here all are evaluated. A condition that cannot be evaluated is neither true nor
+//! false.
 
 use super::any;
 use super::layout::VdevStats;
-use super::model::{Aux, Condition, Pool, ScanFunction, ScanResult, Suspension, Vdev, VdevKind, VdevState};
+use super::model::{
+    Aux, Condition, Pool, ScanFunction, ScanResult, Suspension, Vdev, VdevKind, VdevState,
+};
 
 #[cfg(test)]
 mod tests;
@@ -26,10 +29,11 @@ pub struct Conditions {
     values: Vec<Option<bool>>,
 }
 
-/// Conditions with which `zpool status -x` still calls a pool healthy (`status_callback` in OpenZFS `cmd/zpool/zpool_main.c`).
+/// Conditions with which `zpool status -x` still calls a pool healthy (`status_callback` in OpenZFS
+/// `cmd/zpool/zpool_main.c`).
 ///
-/// It reports blocks smaller than those of a device only if the pool was created without an explicit `ashift`. That property
-/// cannot be read here, and such blocks only make a pool slow.
+/// It reports blocks smaller than those of a device only if the pool was created without an
+/// explicit `ashift`. That property cannot be read here, and such blocks only make a pool slow.
 const HARMLESS: &[Condition] = &[
     Condition::VersionOlder,
     Condition::FeaturesDisabled,
@@ -51,7 +55,11 @@ impl Conditions {
     /// Whether `zpool status -x` would call the pool healthy; `None` if that is unknown.
     #[must_use]
     pub fn healthy(&self) -> Option<bool> {
-        let counted = || Condition::ALL.iter().filter(|condition| !HARMLESS.contains(condition));
+        let counted = || {
+            Condition::ALL
+                .iter()
+                .filter(|condition| !HARMLESS.contains(condition))
+        };
         if counted().any(|condition| self.get(*condition) == Some(true)) {
             return Some(false);
         }
@@ -63,17 +71,32 @@ impl Conditions {
 /// Evaluates every condition.
 #[must_use]
 pub fn evaluate(pool: &Pool, around: Surroundings<'_>) -> Conditions {
-    Conditions { values: Condition::ALL.iter().map(|condition| holds(*condition, pool, around)).collect() }
+    Conditions {
+        values: Condition::ALL
+            .iter()
+            .map(|condition| holds(*condition, pool, around))
+            .collect(),
+    }
 }
 
 fn holds(condition: Condition, pool: &Pool, around: Surroundings<'_>) -> Option<bool> {
     match condition {
-        Condition::MissingDevice => any_device(pool, |device| Some(unopened_device(device)? && is_missing(device))),
-        Condition::CorruptLabel => any_device(pool, |device| Some(unopened_device(device)? && !is_missing(device))),
-        Condition::FaultedDevice => any_device(pool, |device| Some(device.state? == VdevState::Faulted)),
+        Condition::MissingDevice => any_device(pool, |device| {
+            Some(unopened_device(device)? && is_missing(device))
+        }),
+        Condition::CorruptLabel => any_device(pool, |device| {
+            Some(unopened_device(device)? && !is_missing(device))
+        }),
+        Condition::FaultedDevice => {
+            any_device(pool, |device| Some(device.state? == VdevState::Faulted))
+        }
         Condition::DeviceErrors => any_device(pool, has_errors),
-        Condition::OfflineDevice => any_device(pool, |device| Some(device.state? == VdevState::Offline)),
-        Condition::RemovedDevice => any_device(pool, |device| Some(device.state? == VdevState::Removed)),
+        Condition::OfflineDevice => {
+            any_device(pool, |device| Some(device.state? == VdevState::Offline))
+        }
+        Condition::RemovedDevice => {
+            any_device(pool, |device| Some(device.state? == VdevState::Removed))
+        }
         Condition::Resilvering => with_tree(pool, resilvering(pool)),
         Condition::Rebuilding => with_tree(pool, rebuilding(pool)),
         Condition::ScrubRecommendedAfterRebuild => with_tree(pool, scrub_recommended(pool)),
@@ -87,7 +110,9 @@ fn holds(condition: Condition, pool: &Pool, around: Surroundings<'_>) -> Option<
         Condition::VersionNewer => unopened(pool, Aux::VersionNewer),
         Condition::FeaturesDisabled => disabled(pool, around.module_features),
         Condition::FeaturesIncompatible => incompatible(pool),
-        Condition::CompatibilityError => (!matches!(compatibility(pool), Compatibility::Listed)).then_some(false),
+        Condition::CompatibilityError => {
+            (!matches!(compatibility(pool), Compatibility::Listed)).then_some(false)
+        }
         Condition::UnsupportedFeature => unopened(pool, Aux::UnsupportedFeature),
         Condition::HostidMismatch => hostid_mismatch(pool, around.hostid),
         Condition::NonnativeAshift => nonnative_ashift(pool),
@@ -95,20 +120,28 @@ fn holds(condition: Condition, pool: &Pool, around: Surroundings<'_>) -> Option<
     }
 }
 
-/// Whether `test` is true for one of the devices that `zpool status` checks: those of the tree and the caches, not the spares.
-/// Devices that are being replaced do not count.
+/// Whether `test` is true for one of the devices that `zpool status` checks: those of the tree and
+/// the caches, not the spares. Devices that are being replaced do not count.
 fn any_device(pool: &Pool, test: impl Fn(&VdevStats) -> Option<bool>) -> Option<bool> {
     let root = pool.root.as_ref()?;
     let mut devices = Vec::new();
-    root.children.iter().chain(&pool.caches).for_each(|vdev| devices_below(vdev, &mut devices));
-    any(devices.into_iter().map(|device| test(device.stats.as_ref()?)))
+    root.children
+        .iter()
+        .chain(&pool.caches)
+        .for_each(|vdev| devices_below(vdev, &mut devices));
+    any(devices
+        .into_iter()
+        .map(|device| test(device.stats.as_ref()?)))
 }
 
 fn devices_below<'p>(vdev: &'p Vdev, found: &mut Vec<&'p Vdev>) {
     match vdev.kind {
         VdevKind::Replacing => {}
         _ if vdev.children.is_empty() => found.push(vdev),
-        _ => vdev.children.iter().for_each(|child| devices_below(child, found)),
+        _ => vdev
+            .children
+            .iter()
+            .for_each(|child| devices_below(child, found)),
     }
 }
 
@@ -116,16 +149,24 @@ fn unopened_device(device: &VdevStats) -> Option<bool> {
     device.state.map(|state| state == VdevState::CantOpen)
 }
 
-/// Whether a device that could not be opened is missing. Any other reason means that it is there. Devices of a pool that failed
-/// to open at boot have no reason; they are missing, although `zpool status` reports a corrupt label.
+/// Whether a device that could not be opened is missing. Any other reason means that it is there.
+/// Devices of a pool that failed to open at boot have no reason; they are missing, although
+/// `zpool status` reports a corrupt label.
 fn is_missing(device: &VdevStats) -> bool {
     matches!(device.aux, None | Some(Aux::OpenFailed))
 }
 
 fn has_errors(device: &VdevStats) -> Option<bool> {
-    let counted = [device.read_errors, device.write_errors, device.checksum_errors];
+    let counted = [
+        device.read_errors,
+        device.write_errors,
+        device.checksum_errors,
+    ];
     let degraded = device.state.map(|state| state == VdevState::Degraded);
-    any(counted.into_iter().map(|count| count.map(|count| count > 0)).chain([degraded]))
+    any(counted
+        .into_iter()
+        .map(|count| count.map(|count| count > 0))
+        .chain([degraded]))
 }
 
 /// Whether the pool as a whole could not be opened for this reason.
@@ -140,19 +181,27 @@ fn with_tree(pool: &Pool, value: bool) -> Option<bool> {
 }
 
 fn resilvering(pool: &Pool) -> bool {
-    pool.scan.as_ref().is_some_and(|scan| scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running)
+    pool.scan.as_ref().is_some_and(|scan| {
+        scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running
+    })
 }
 
 fn rebuilding(pool: &Pool) -> bool {
-    pool.tops().iter().filter_map(|top| top.rebuild.as_ref()).any(|rebuild| rebuild.result == ScanResult::Running)
+    pool.tops()
+        .iter()
+        .filter_map(|top| top.rebuild.as_ref())
+        .any(|rebuild| rebuild.result == ScanResult::Running)
 }
 
-/// A rebuild copies data without verifying it, so a scrub is recommended until one has finished after it. Only the last scan is
-/// known. If that is a resilver, there may have been a scrub before it, and like `zpool` we recommend nothing.
+/// A rebuild copies data without verifying it, so a scrub is recommended until one has finished
+/// after it. Only the last scan is known. If that is a resilver, there may have been a scrub before
+/// it, and like `zpool` we recommend nothing.
 fn scrub_recommended(pool: &Pool) -> bool {
     let finished = pool.tops().iter().filter_map(|top| top.rebuild.as_ref());
-    let ended =
-        finished.filter(|rebuild| rebuild.result == ScanResult::Finished).filter_map(|rebuild| rebuild.end).max();
+    let ended = finished
+        .filter(|rebuild| rebuild.result == ScanResult::Finished)
+        .filter_map(|rebuild| rebuild.end)
+        .max();
     let Some(ended) = ended else { return false };
     match &pool.scan {
         None => true,
@@ -174,11 +223,16 @@ fn hostid_mismatch(pool: &Pool, own: Option<u64>) -> Option<bool> {
     }
 }
 
-/// As in `zpool` for a pool whose `ashift` property is not set; the property cannot be read here. Unlike in the other
-/// conditions, devices that are being replaced count.
+/// As in `zpool` for a pool whose `ashift` property is not set; the property cannot be read here.
+/// Unlike in the other conditions, devices that are being replaced count.
 fn nonnative_ashift(pool: &Pool) -> Option<bool> {
     let root = pool.root.as_ref()?;
-    let devices = root.children.iter().chain(&pool.caches).flat_map(Vdev::walk).filter(|vdev| vdev.children.is_empty());
+    let devices = root
+        .children
+        .iter()
+        .chain(&pool.caches)
+        .flat_map(Vdev::walk)
+        .filter(|vdev| vdev.children.is_empty());
     any(devices.map(|device| {
         let stats = device.stats.as_ref()?;
         Some(stats.configured_ashift? < stats.physical_ashift?)
@@ -210,10 +264,14 @@ fn compatibility(pool: &Pool) -> Compatibility {
     }
 }
 
-/// Whether the pool has an old version that still works. Not if the `compatibility` property requires it.
+/// Whether the pool has an old version that still works. Not if the `compatibility` property
+/// requires it.
 fn version_older(pool: &Pool) -> Option<bool> {
     let version = pool.version?;
-    Some((1..=LAST_NUMBERED).contains(&version) && !matches!(compatibility(pool), Compatibility::Legacy))
+    Some(
+        (1..=LAST_NUMBERED).contains(&version)
+            && !matches!(compatibility(pool), Compatibility::Legacy),
+    )
 }
 
 /// Whether a feature of the module is not enabled in the pool.
@@ -226,8 +284,16 @@ fn disabled(pool: &Pool, module: Option<&[String]>) -> Option<bool> {
         Compatibility::Listed => None,
         Compatibility::All => {
             let enabled = pool.features.as_ref()?;
-            let has = |short: &String| enabled.iter().any(|long| long.rsplit(':').next() == Some(short));
-            Some(module?.iter().any(|short| !NOT_UPGRADED.contains(&short.as_str()) && !has(short)))
+            let has = |short: &String| {
+                enabled
+                    .iter()
+                    .any(|long| long.rsplit(':').next() == Some(short))
+            };
+            Some(
+                module?
+                    .iter()
+                    .any(|short| !NOT_UPGRADED.contains(&short.as_str()) && !has(short)),
+            )
         }
     }
 }

@@ -1,10 +1,14 @@
 //! Parses a POOL_STATS reply, a packed list, into a [`Pool`].
 //!
-//! The keys are those of OpenZFS `include/sys/fs/zfs.h` (`ZPOOL_CONFIG_*`), which have not changed since 0.8.
+//! The keys are those of OpenZFS `include/sys/fs/zfs.h` (`ZPOOL_CONFIG_*`), which have not changed
+//! since 0.8.
 
 use super::activity::DedupTable;
 use super::layout::{CheckpointStats, CopyStats, ErrorScrubStats, Fit, ScanStats};
-use super::model::{Checkpoint, Copying, ErrorScrub, ForeignLayout, Pool, Scan, ScanFunction, ScanResult, Suspension};
+use super::model::{
+    Checkpoint, Copying, ErrorScrub, ForeignLayout, Pool, Scan, ScanFunction, ScanResult,
+    Suspension,
+};
 use super::nvlist::{self, Limits, List, Refusal};
 
 #[cfg(test)]
@@ -23,7 +27,8 @@ const SUSPENDED_BY_MULTIHOST: u64 = 2;
 pub fn reply(bytes: &[u8]) -> Result<Pool, Refusal> {
     let decoded = nvlist::decode(bytes, Limits::POOL)?;
     let mut pool = pool(&decoded.list);
-    pool.problems.extend(decoded.faults.iter().map(ToString::to_string));
+    pool.problems
+        .extend(decoded.faults.iter().map(ToString::to_string));
     Ok(pool)
 }
 
@@ -51,9 +56,14 @@ fn identity(list: &List<'_>) -> Pool {
         data_errors: list.number("error_count"),
         suspended: suspension(list),
         errata: list.number("errata"),
-        imported: list.words("initial_load_time").and_then(|time| time.get(0)).filter(|time| *time != 0),
+        imported: list
+            .words("initial_load_time")
+            .and_then(|time| time.get(0))
+            .filter(|time| *time != 0),
         hostid: list.number("hostid"),
-        features: list.list("feature_stats").map(|list| list.pairs().map(|(name, _)| name.to_owned()).collect()),
+        features: list
+            .list("feature_stats")
+            .map(|list| list.pairs().map(|(name, _)| name.to_owned()).collect()),
         compatibility: list.text("compatibility").map(str::to_owned),
         dedup: DedupTable::read(list),
         ..Pool::default()
@@ -85,10 +95,9 @@ fn devices(tree: &List<'_>, pool: &mut Pool, notes: &mut Notes) {
     pool.removal = moving("removal_stats");
     pool.expansion = moving("raidz_expand_stats");
     pool.checkpoint = checkpoint(tree, notes);
-    let resilvering = pool
-        .scan
-        .as_ref()
-        .is_some_and(|scan| scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running);
+    let resilvering = pool.scan.as_ref().is_some_and(|scan| {
+        scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running
+    });
     tree::read(tree, resilvering, pool, notes);
 }
 
@@ -110,7 +119,9 @@ fn scan_of(stats: &ScanStats, notes: &mut Notes) -> Option<Scan> {
         paused: result == ScanResult::Running && stats.paused_since.is_some(),
         start: stats.start,
         end: stats.end.filter(|_| result != ScanResult::Running),
-        total: stats.to_examine.map(|total| total.saturating_sub(stats.skipped.unwrap_or(0))),
+        total: stats
+            .to_examine
+            .map(|total| total.saturating_sub(stats.skipped.unwrap_or(0))),
         issued: stats.issued,
         repaired: stats.processed,
         errors: stats.errors,
@@ -141,17 +152,29 @@ fn scan_result(state: u64) -> Option<ScanResult> {
     }
 }
 
-#[expect(clippy::unnecessary_wraps, reason = "every caller is a chain of options that this ends")]
+#[expect(
+    clippy::unnecessary_wraps,
+    reason = "every caller is a chain of options that this ends"
+)]
 fn copying(stats: &CopyStats, result: ScanResult) -> Option<Copying> {
     let end = stats.end.filter(|_| result != ScanResult::Running);
-    Some(Copying { result, vdev: stats.vdev, end, total: stats.total, done: stats.done })
+    Some(Copying {
+        result,
+        vdev: stats.vdev,
+        end,
+        total: stats.total,
+        done: stats.done,
+    })
 }
 
 fn checkpoint(tree: &List<'_>, notes: &mut Notes) -> Option<Checkpoint> {
     let stats = CheckpointStats::read(tree.words("checkpoint_stats")?);
     notes.layout("checkpoint_stats", stats.fit);
     let there = stats.state? != 0;
-    there.then_some(Checkpoint { taken: stats.start, space: stats.space })
+    there.then_some(Checkpoint {
+        taken: stats.start,
+        space: stats.space,
+    })
 }
 
 /// Collects what could not be read.

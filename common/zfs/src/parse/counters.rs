@@ -1,5 +1,6 @@
-//! Parses a kernel file with named numbers, such as `arcstats`: two lines of header, then `name type value` on each line
-//! (`kstat_seq_show_named` in OpenZFS `module/os/linux/spl/spl-kstat.c`).
+//! Parses a kernel file with named numbers, such as `arcstats`: two lines of header, then
+//! `name type value` on each line (`kstat_seq_show_named` in OpenZFS
+//! `module/os/linux/spl/spl-kstat.c`).
 
 use super::kstat::{Malformed, excerpt};
 
@@ -14,11 +15,16 @@ impl<'a> Counters<'a> {
     /// The header is missing, or the file ends within a line, whose number could then be wrong.
     pub fn parse(text: &'a str) -> Result<Self, Malformed> {
         let mut lines = text.lines().skip(1);
-        if !lines.next().is_some_and(|header| header.split_ascii_whitespace().eq(["name", "type", "data"])) {
+        if !lines
+            .next()
+            .is_some_and(|header| header.split_ascii_whitespace().eq(["name", "type", "data"]))
+        {
             return Err(Malformed::NoColumn("data"));
         }
         if !text.ends_with('\n') {
-            return Err(Malformed::BadLine(excerpt(lines.last().unwrap_or_default())));
+            return Err(Malformed::BadLine(excerpt(
+                lines.last().unwrap_or_default(),
+            )));
         }
         let pair = |line: &'a str| {
             let (name, rest) = line.split_once(' ')?;
@@ -30,7 +36,10 @@ impl<'a> Counters<'a> {
     /// The text under this name. It may have spaces.
     #[must_use]
     pub fn text(&self, name: &str) -> Option<&'a str> {
-        self.0.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
+        self.0
+            .iter()
+            .find(|(key, _)| *key == name)
+            .map(|(_, value)| *value)
     }
 
     /// The number under this name; `None` if there is none, or it is negative.
@@ -52,9 +61,15 @@ mod tests {
     #[test]
     fn numbers_and_texts_are_found_by_their_whole_name() {
         let counters = Counters::parse(FILE).unwrap();
-        assert_eq!(["hits", "hit", "free"].map(|name| counters.number(name)), [Some(1234), None, None]);
+        assert_eq!(
+            ["hits", "hit", "free"].map(|name| counters.number(name)),
+            [Some(1234), None, None]
+        );
         assert_eq!(counters.text("dataset_name"), Some("tank/my files"));
-        assert_eq!(Counters::parse("hits 4 1\nmisses 4 2\n"), Err(Malformed::NoColumn("data")));
+        assert_eq!(
+            Counters::parse("hits 4 1\nmisses 4 2\n"),
+            Err(Malformed::NoColumn("data"))
+        );
     }
 
     proptest! {

@@ -1,7 +1,7 @@
 //! Parses the kernel files `state` and `txgs` of a pool below `/proc/spl/kstat/zfs/<pool>/`.
 //!
-//! The kernel makes them without the locks of the pool, so they can be read while everything else hangs (OpenZFS
-//! `module/zfs/spa_stats.c`).
+//! The kernel makes them without the locks of the pool, so they can be read while everything else
+//! hangs (OpenZFS `module/zfs/spa_stats.c`).
 
 use std::time::Duration;
 
@@ -34,8 +34,8 @@ pub struct StateWord {
     pub unknown: Option<String>,
 }
 
-/// Parses `state` (0.8 and later): one word in capitals. A word that this version does not know becomes [`PoolState::Unknown`],
-/// and is kept for messages.
+/// Parses `state` (0.8 and later): one word in capitals. A word that this version does not know
+/// becomes [`PoolState::Unknown`], and is kept for messages.
 ///
 /// # Errors
 /// [`Malformed::NotOneWord`] if the file does not contain exactly one word.
@@ -45,17 +45,24 @@ pub fn state(bytes: &[u8]) -> Result<StateWord, Malformed> {
     // The kernel itself writes `UNKNOWN` for a state without a name.
     let known = PoolState::ALL.iter().find(|state| state.word() == lower);
     Ok(match known {
-        Some(state) => StateWord { state: *state, unknown: None },
-        None => StateWord { state: PoolState::Unknown, unknown: Some(word) },
+        Some(state) => StateWord {
+            state: *state,
+            unknown: None,
+        },
+        None => StateWord {
+            state: PoolState::Unknown,
+            unknown: Some(word),
+        },
     })
 }
 
-/// Parses `txgs`: how long the oldest transaction group that is being written to disk has been in its current step. Zero if
-/// none is being written; `None` if the table is empty because the history is switched off (`zfs_txg_history=0`).
+/// Parses `txgs`: how long the oldest transaction group that is being written to disk has been in
+/// its current step. Zero if none is being written; `None` if the table is empty because the
+/// history is switched off (`zfs_txg_history=0`).
 ///
-/// `boot_clock` is the current time of `CLOCK_MONOTONIC_RAW`, the clock of the table (`gethrtime()` in OpenZFS
-/// `include/os/linux/spl/sys/time.h`). The clock of `/proc/uptime` differs: it is adjusted by NTP and can be seconds away after
-/// a day.
+/// `boot_clock` is the current time of `CLOCK_MONOTONIC_RAW`, the clock of the table (`gethrtime()`
+/// in OpenZFS `include/os/linux/spl/sys/time.h`). The clock of `/proc/uptime` differs: it is
+/// adjusted by NTP and can be seconds away after a day.
 ///
 /// # Errors
 /// [`Malformed`] if a needed column is missing or a line does not match the header.
@@ -63,13 +70,20 @@ pub fn syncing(bytes: &[u8], boot_clock: Duration) -> Result<Option<Duration>, M
     let text = text(bytes);
     let mut lines = text.lines();
     // Before 0.8 there was a line of the kstat framework above the header.
-    let Some(header) = lines.find(|line| line.split_whitespace().any(|word| word == "birth")) else {
-        return if text.trim().is_empty() { Ok(None) } else { Err(Malformed::NoColumn("birth")) };
+    let Some(header) = lines.find(|line| line.split_whitespace().any(|word| word == "birth"))
+    else {
+        return if text.trim().is_empty() {
+            Ok(None)
+        } else {
+            Err(Malformed::NoColumn("birth"))
+        };
     };
     let columns = Columns::find(header)?;
     let mut longest = None;
     for line in lines.rev().filter(|line| !line.trim().is_empty()) {
-        let row = columns.row(line).ok_or_else(|| Malformed::BadLine(excerpt(line)))?;
+        let row = columns
+            .row(line)
+            .ok_or_else(|| Malformed::BadLine(excerpt(line)))?;
         longest = longest.max(Some(row.time_in_step(boot_clock)));
         // Groups are written in order, so the older ones (about a hundred) are complete as well.
         if row.state == COMMITTED {
@@ -85,7 +99,8 @@ const COMMITTED: &str = "C";
 /// More columns than the table has ever had (12).
 const WIDTH: usize = 24;
 
-/// The indexes of the needed columns. They are found by name, because their order has changed before.
+/// The indexes of the needed columns. They are found by name, because their order has changed
+/// before.
 struct Columns {
     birth: usize,
     state: usize,
@@ -106,7 +121,10 @@ struct Row<'a> {
 impl Columns {
     fn find(header: &str) -> Result<Self, Malformed> {
         let place = |name: &'static str| {
-            header.split_whitespace().position(|word| word == name).ok_or(Malformed::NoColumn(name))
+            header
+                .split_whitespace()
+                .position(|word| word == name)
+                .ok_or(Malformed::NoColumn(name))
         };
         Ok(Columns {
             birth: place("birth")?,
@@ -134,14 +152,19 @@ impl Columns {
 }
 
 impl Row<'_> {
-    /// How long the group has been in its current step towards the disk; zero if it is still open or completely written.
+    /// How long the group has been in its current step towards the disk; zero if it is still open
+    /// or completely written.
     ///
-    /// The letter is the current step (`spa_txg_history_set`): Q being closed, W waiting, S being written.
+    /// The letter is the current step (`spa_txg_history_set`): Q being closed, W waiting, S being
+    /// written.
     fn time_in_step(&self, now: Duration) -> Duration {
         let done = match self.state {
             "Q" => self.open,
             "W" => self.open.saturating_add(self.quiesce),
-            "S" => self.open.saturating_add(self.quiesce).saturating_add(self.wait),
+            "S" => self
+                .open
+                .saturating_add(self.quiesce)
+                .saturating_add(self.wait),
             _ => return Duration::ZERO,
         };
         now.saturating_sub(Duration::from_nanos(self.birth.saturating_add(done)))

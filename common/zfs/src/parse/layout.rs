@@ -1,8 +1,10 @@
-//! The layouts of the kernel's statistics: arrays of 64-bit words. Only the length of an array says which layout it has.
+//! The layouts of the kernel's statistics: arrays of 64-bit words. Only the length of an array says
+//! which layout it has.
 //!
-//! The indexes are those of `vdev_stat_t`, `pool_scan_stat_t` and similar structs in OpenZFS `include/sys/fs/zfs.h`, compared
-//! for 0.8.6, 2.0, 2.1, 2.2, 2.3 and 2.4. New fields are not always added at the end: 2.1.6 has a word at index 45 that 2.2
-//! moved to 46. An array of an unknown length is read with the longest known layout that fits, and marked as [`Fit::Foreign`].
+//! The indexes are those of `vdev_stat_t`, `pool_scan_stat_t` and similar structs in OpenZFS
+//! `include/sys/fs/zfs.h`, compared for 0.8.6, 2.0, 2.1, 2.2, 2.3 and 2.4. New fields are not
+//! always added at the end: 2.1.6 has a word at index 45 that 2.2 moved to 46. An array of an
+//! unknown length is read with the longest known layout that fits, and marked as [`Fit::Foreign`].
 //! Fields beyond the end are absent.
 
 use super::nvlist::Words;
@@ -32,13 +34,25 @@ impl<'a> Frame<'a> {
     /// `known` in ascending order.
     fn new(words: Words<'a>, known: &[usize]) -> Self {
         let len = words.len();
-        let layout = known.iter().copied().rfind(|one| *one <= len).unwrap_or(len);
-        let fit = if known.contains(&len) { Fit::Known } else { Fit::Foreign(len) };
+        let layout = known
+            .iter()
+            .copied()
+            .rfind(|one| *one <= len)
+            .unwrap_or(len);
+        let fit = if known.contains(&len) {
+            Fit::Known
+        } else {
+            Fit::Foreign(len)
+        };
         Frame { words, layout, fit }
     }
 
     fn word(&self, place: usize) -> Option<u64> {
-        if place < self.layout { self.words.get(place) } else { None }
+        if place < self.layout {
+            self.words.get(place)
+        } else {
+            None
+        }
     }
 
     /// Seconds since 1970; in all these arrays 0 means "never".
@@ -47,7 +61,8 @@ impl<'a> Frame<'a> {
     }
 }
 
-/// The statistics of a vdev (`vdev_stat_t`). Sizes are in bytes; errors and I/Os count since the import or `zpool clear`.
+/// The statistics of a vdev (`vdev_stat_t`). Sizes are in bytes; errors and I/Os count since the
+/// import or `zpool clear`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VdevStats {
     /// Whether the array's length is a known one.
@@ -116,7 +131,11 @@ impl VdevStats {
             initialize_errors: frame.word(23),
             trim_errors: frame.word(35),
             // Only the longer layouts of 2.2 and 2.3 have this field and `noalloc`.
-            dio_verify_errors: if frame.layout >= 48 { frame.word(47) } else { None },
+            dio_verify_errors: if frame.layout >= 48 {
+                frame.word(47)
+            } else {
+                None
+            },
             slow_ios: frame.word(34),
             // `ZFS_FRAG_INVALID` (all bits set) means unknown.
             fragmentation: frame.word(27).filter(|percent| *percent <= 100),
@@ -125,12 +144,17 @@ impl VdevStats {
             resilver_deferred: frame.word(33).map(|value| value != 0),
             configured_ashift: frame.word(42),
             physical_ashift: frame.word(44),
-            noalloc: if frame.layout >= 47 { frame.word(45).map(|value| value != 0) } else { None },
+            noalloc: if frame.layout >= 47 {
+                frame.word(45).map(|value| value != 0)
+            } else {
+                None
+            },
         }
     }
 }
 
-/// A scrub or resilver (`pool_scan_stat_t`), in the kernel's own numbers. Sizes in bytes, times in seconds since 1970.
+/// A scrub or resilver (`pool_scan_stat_t`), in the kernel's own numbers. Sizes in bytes, times in
+/// seconds since 1970.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScanStats {
     /// Whether the array's length is a known one.
@@ -200,7 +224,11 @@ impl ScanStats {
             end: frame.time(3),
             to_examine: frame.word(4),
             // Until 2.1 this word had another meaning: bytes still to be processed.
-            skipped: if frame.layout >= 22 { frame.word(6) } else { None },
+            skipped: if frame.layout >= 22 {
+                frame.word(6)
+            } else {
+                None
+            },
             processed: frame.word(7),
             errors: frame.word(8),
             pass_start: frame.time(10),
@@ -236,15 +264,30 @@ impl CopyStats {
     pub fn rebuild(words: Words<'_>) -> Self {
         let frame = Frame::new(words, &[12, 13]);
         let [state, total, done] = [0, 7, 5].map(|place| frame.word(place));
-        CopyStats { fit: frame.fit, state, vdev: None, end: frame.time(2), total, done }
+        CopyStats {
+            fit: frame.fit,
+            state,
+            vdev: None,
+            end: frame.time(2),
+            total,
+            done,
+        }
     }
 
-    /// Reads `pool_removal_stat_t` or `pool_raidz_expand_stat_t`, which have the same first six words.
+    /// Reads `pool_removal_stat_t` or `pool_raidz_expand_stat_t`, which have the same first six
+    /// words.
     #[must_use]
     pub fn move_of_vdev(words: Words<'_>) -> Self {
         let frame = Frame::new(words, &[7]);
         let [state, vdev, total, done] = [0, 1, 4, 5].map(|place| frame.word(place));
-        CopyStats { fit: frame.fit, state, vdev, end: frame.time(3), total, done }
+        CopyStats {
+            fit: frame.fit,
+            state,
+            vdev,
+            end: frame.time(3),
+            total,
+            done,
+        }
     }
 }
 
@@ -266,16 +309,28 @@ impl CheckpointStats {
     #[must_use]
     pub fn read(words: Words<'_>) -> Self {
         let frame = Frame::new(words, &[3]);
-        CheckpointStats { fit: frame.fit, state: frame.word(0), start: frame.time(1), space: frame.word(2) }
+        CheckpointStats {
+            fit: frame.fit,
+            state: frame.word(0),
+            start: frame.time(1),
+            space: frame.word(2),
+        }
     }
 }
 
 fn vdev_state(number: u64) -> VdevState {
-    usize::try_from(number).ok().and_then(|at| VdevState::ALL.get(at)).copied().unwrap_or(VdevState::Unknown)
+    usize::try_from(number)
+        .ok()
+        .and_then(|at| VdevState::ALL.get(at))
+        .copied()
+        .unwrap_or(VdevState::Unknown)
 }
 
-/// 0 means no reason. The values of [`Aux`] are declared in the order of the kernel from 1 on, with the unknown one last.
+/// 0 means no reason. The values of [`Aux`] are declared in the order of the kernel from 1 on, with
+/// the unknown one last.
 fn aux(number: u64) -> Option<Aux> {
-    let at = usize::try_from(number).unwrap_or(usize::MAX).checked_sub(1)?;
+    let at = usize::try_from(number)
+        .unwrap_or(usize::MAX)
+        .checked_sub(1)?;
     Some(Aux::ALL.get(at).copied().unwrap_or(Aux::Unknown))
 }

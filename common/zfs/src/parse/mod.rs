@@ -1,10 +1,12 @@
-//! Parses the data of the kernel into a model of a pool. Pure functions: no files, clocks, sockets or environment.
+//! Parses the data of the kernel into a model of a pool. Pure functions: no files, clocks, sockets
+//! or environment.
 //!
-//! No input makes the parsers panic, and none is turned into an invented number: a value that cannot be read is absent or is
-//! listed as an error beside the rest. [`nvlist`] decodes the packed list and [`layout`] the arrays in it, [`config`] turns
-//! them into the [`model`] of a pool, and [`redundancy`], [`repair`] and [`conditions`] evaluate that. [`listing`] parses lists of datasets and
-//! snapshots, [`properties`] and [`dataset`] what is known of each of them, and [`kstat`] and [`counters`] the files below
-//! `/proc/spl/kstat/zfs`.
+//! No input makes the parsers panic, and none is turned into an invented number: a value that
+//! cannot be read is absent or is listed as an error beside the rest. [`nvlist`] decodes the packed
+//! list and [`layout`] the arrays in it, [`config`] turns them into the [`model`] of a pool, and
+//! [`redundancy`], [`repair`] and [`conditions`] evaluate that. [`listing`] parses lists of
+//! datasets and snapshots, [`properties`] and [`dataset`] what is known of each of them, and
+//! [`kstat`] and [`counters`] the files below `/proc/spl/kstat/zfs`.
 
 use std::borrow::Cow;
 
@@ -38,7 +40,8 @@ fn any(values: impl Iterator<Item = Option<bool>>) -> Option<bool> {
     all_known.then_some(false)
 }
 
-/// Bytes of the kernel as text. Invalid UTF-8 is replaced. Checking first is several times cheaper than always converting.
+/// Bytes of the kernel as text. Invalid UTF-8 is replaced. Checking first is several times cheaper
+/// than always converting.
 fn text(bytes: &[u8]) -> Cow<'_, str> {
     str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
 }

@@ -1,8 +1,11 @@
 //! The model of a pool: its vdevs, their state and its scans, with the terms of OpenZFS.
 //!
-//! Every value that may be unknown is an `Option`. An absent value never becomes a number: the metric is then absent too.
+//! Every value that may be unknown is an `Option`. An absent value never becomes a number: the
+//! metric is then absent too.
 
-pub use super::states::{Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState};
+pub use super::states::{
+    Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState,
+};
 
 use super::activity::{Activity, DedupTable};
 use super::layout::VdevStats;
@@ -72,7 +75,8 @@ pub enum Suspension {
 pub struct Writable {
     /// How much can still be written; at 0 every write fails.
     pub available: u64,
-    /// The total space for data, including the reserve of ZFS; at most the quota of the root dataset.
+    /// The total space for data, including the reserve of ZFS; at most the quota of the root
+    /// dataset.
     pub usable: u64,
 }
 
@@ -88,7 +92,8 @@ pub struct ForeignLayout {
 /// A vdev: a device, or a group of devices such as a mirror.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Vdev {
-    /// Its place in the tree, as `zpool status` names the parts: `raidz2-0/sda`. Unique in the pool.
+    /// Its place in the tree, as `zpool status` names the parts: `raidz2-0/sda`. Unique in the
+    /// pool.
     pub name: String,
     /// What it is.
     pub kind: VdevKind,
@@ -136,10 +141,12 @@ impl Vdev {
     /// Whether it can be read and written; `None` if that is unknown.
     #[must_use]
     pub fn serves(&self) -> Option<bool> {
-        self.state().map(|state| matches!(state, VdevState::Online | VdevState::Degraded))
+        self.state()
+            .map(|state| matches!(state, VdevState::Online | VdevState::Degraded))
     }
 
-    /// Total and used raw bytes; `None` where the kernel does not count them (devices below a top-level vdev).
+    /// Total and used raw bytes; `None` where the kernel does not count them (devices below a
+    /// top-level vdev).
     #[must_use]
     pub fn space(&self) -> Option<(u64, u64)> {
         let stats = self.stats.as_ref()?;
@@ -150,13 +157,20 @@ impl Vdev {
     #[must_use]
     pub fn is_leaf(&self) -> bool {
         self.children.is_empty()
-            && matches!(self.kind, VdevKind::Disk | VdevKind::File | VdevKind::DistributedSpare | VdevKind::Other)
+            && matches!(
+                self.kind,
+                VdevKind::Disk | VdevKind::File | VdevKind::DistributedSpare | VdevKind::Other
+            )
     }
 
-    /// The short name of its device: the last part of the path, without the partition. `None` without a path.
+    /// The short name of its device: the last part of the path, without the partition. `None`
+    /// without a path.
     #[must_use]
     pub fn device(&self) -> Option<&str> {
-        self.path.as_deref().and_then(|path| path.rsplit('/').next()).filter(|name| !name.is_empty())
+        self.path
+            .as_deref()
+            .and_then(|path| path.rsplit('/').next())
+            .filter(|name| !name.is_empty())
     }
 
     /// Whether it works or, as a spare, works in the place of another device.
@@ -165,11 +179,16 @@ impl Vdev {
         self.serves() == Some(true) || self.class == Class::Spare && self.aux() == Some(Aux::Spared)
     }
 
-    /// Whether its path is a name such as `/dev/sde`, which another disk may get once this one is gone.
+    /// Whether its path is a name such as `/dev/sde`, which another disk may get once this one is
+    /// gone.
     #[must_use]
     pub fn has_kernel_name(&self) -> bool {
         self.kind == VdevKind::Disk
-            && self.path.as_deref().and_then(|path| path.strip_prefix("/dev/")).is_some_and(|name| !name.contains('/'))
+            && self
+                .path
+                .as_deref()
+                .and_then(|path| path.strip_prefix("/dev/"))
+                .is_some_and(|name| !name.contains('/'))
     }
 
     /// This vdev and all vdevs below it, from the top down.
@@ -309,55 +328,89 @@ impl Pool {
     /// Whether a scan, rebuild, removal or expansion is running or paused.
     #[must_use]
     pub fn is_at_work(&self) -> bool {
-        let scans = self.scan.iter().map(|scan| scan.result).chain(self.error_scrub.iter().map(|scrub| scrub.result));
+        let scans = self
+            .scan
+            .iter()
+            .map(|scan| scan.result)
+            .chain(self.error_scrub.iter().map(|scrub| scrub.result));
         let rebuilds = self.tops().iter().filter_map(|top| top.rebuild.as_ref());
-        let copies = self.removal.iter().chain(&self.expansion).chain(rebuilds).map(|copy| copy.result);
-        scans.chain(copies).any(|result| result == ScanResult::Running)
+        let copies = self
+            .removal
+            .iter()
+            .chain(&self.expansion)
+            .chain(rebuilds)
+            .map(|copy| copy.result);
+        scans
+            .chain(copies)
+            .any(|result| result == ScanResult::Running)
     }
 
-    /// Every vdev except the root: the top-level vdevs with all below them, then spares, then caches.
+    /// Every vdev except the root: the top-level vdevs with all below them, then spares, then
+    /// caches.
     pub fn vdevs(&self) -> impl Iterator<Item = &Vdev> {
-        self.tops().iter().chain(&self.spares).chain(&self.caches).flat_map(Vdev::walk)
+        self.tops()
+            .iter()
+            .chain(&self.spares)
+            .chain(&self.caches)
+            .flat_map(Vdev::walk)
     }
 
-    /// Fragmentation of the free space in percent, calculated as in the kernel module: the mean of the top-level vdevs for
-    /// data, weighted by size; absent if one of them is unknown (`metaslab_class_fragmentation` in OpenZFS `metaslab.c`).
+    /// Fragmentation of the free space in percent, calculated as in the kernel module: the mean of
+    /// the top-level vdevs for data, weighted by size; absent if one of them is unknown
+    /// (`metaslab_class_fragmentation` in OpenZFS `metaslab.c`).
     #[must_use]
     pub fn fragmentation(&self) -> Option<u64> {
         let mut weighted = 0_u128;
         let mut space = 0_u128;
-        for top in self.tops().iter().filter(|top| top.class == Class::Normal && top.kind != VdevKind::Gone) {
+        for top in self
+            .tops()
+            .iter()
+            .filter(|top| top.class == Class::Normal && top.kind != VdevKind::Gone)
+        {
             let stats = top.stats.as_ref()?;
             let size = u128::from(stats.space?);
             weighted += u128::from(stats.fragmentation?) * size;
             space += size;
         }
-        weighted.checked_div(space).and_then(|percent| u64::try_from(percent).ok())
+        weighted
+            .checked_div(space)
+            .and_then(|percent| u64::try_from(percent).ok())
     }
 
     /// Total and used raw bytes; `None` for a pool that is not open, whose counters are 0.
     #[must_use]
     pub fn space(&self) -> Option<(u64, u64)> {
-        let root = self.root.as_ref().filter(|root| root.serves() == Some(true))?;
+        let root = self
+            .root
+            .as_ref()
+            .filter(|root| root.serves() == Some(true))?;
         root.space()
     }
 
-    /// Total bytes for data, without parity; special, dedup and log devices do not count, as in `spa_update_dspace` of OpenZFS
-    /// `spa_misc.c`. `None` if the size of a vdev is unknown.
+    /// Total bytes for data, without parity; special, dedup and log devices do not count, as in
+    /// `spa_update_dspace` of OpenZFS `spa_misc.c`. `None` if the size of a vdev is unknown.
     #[must_use]
     pub fn usable(&self) -> Option<u64> {
-        let each = self.tops().iter().filter(|top| top.class == Class::Normal && top.kind != VdevKind::Gone);
+        let each = self
+            .tops()
+            .iter()
+            .filter(|top| top.class == Class::Normal && top.kind != VdevKind::Gone);
         each.map(|top| top.stats.as_ref().and_then(|stats| stats.usable))
             .try_fold(0_u64, |sum, one| sum.checked_add(one?))
             .filter(|sum| *sum > 0)
     }
 
-    /// Bytes that the devices have and the pool does not use yet. `None` unless every top-level vdev works: for others the
-    /// kernel subtracts sizes that it does not know.
+    /// Bytes that the devices have and the pool does not use yet. `None` unless every top-level
+    /// vdev works: for others the kernel subtracts sizes that it does not know.
     #[must_use]
     pub fn expandable(&self) -> Option<u64> {
         let each = self.tops().iter().filter(|top| top.kind != VdevKind::Gone);
-        each.map(|top| top.stats.as_ref().filter(|_| top.serves() == Some(true)).and_then(|stats| stats.expandable))
-            .try_fold(0_u64, |sum, one| sum.checked_add(one?))
+        each.map(|top| {
+            top.stats
+                .as_ref()
+                .filter(|_| top.serves() == Some(true))
+                .and_then(|stats| stats.expandable)
+        })
+        .try_fold(0_u64, |sum, one| sum.checked_add(one?))
     }
 }

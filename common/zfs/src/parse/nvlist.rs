@@ -1,14 +1,16 @@
 //! Packed name/value lists in the kernel's NATIVE encoding.
 //!
-//! Format (OpenZFS `module/nvpair/nvpair.c`, unchanged from 0.8 to 2.4): byte 0 is the encoding (0 native, 1 XDR),
-//! byte 1 the byte order (1 little endian), two bytes are reserved, then version `i32` and flags `u32`. From offset 12
-//! on come the pairs, each `{size i32, name size i16, reserved i16, elements i32, type i32, name and its NUL, padded to
-//! 8; value}`; an `i32` of 0 ends the list. A nested list has a header of 24 bytes as its value and its pairs follow
-//! the pair; an array of lists has as value n pointers of 8 bytes and n such headers, and the pairs of each list
+//! Format (OpenZFS `module/nvpair/nvpair.c`, unchanged from 0.8 to 2.4): byte 0 is the encoding (0
+//! native, 1 XDR), byte 1 the byte order (1 little endian), two bytes are reserved, then version
+//! `i32` and flags `u32`. From offset 12 on come the pairs, each `{size i32, name size i16,
+//! reserved i16, elements i32, type i32, name and its NUL, padded to 8; value}`; an `i32` of 0 ends
+//! the list. A nested list has a header of 24 bytes as its value and its pairs follow the pair; an
+//! array of lists has as value n pointers of 8 bytes and n such headers, and the pairs of each list
 //! follow in order. Since pairs start at offset 12, values are not aligned to 8.
 //!
-//! The decoder borrows from the input and copies only names that are not UTF-8. It never panics and reads no pair twice. Errors
-//! are listed beside the pairs that could be read. XDR is refused, because it is only used in on-disk labels.
+//! The decoder borrows from the input and copies only names that are not UTF-8. It never panics and
+//! reads no pair twice. Errors are listed beside the pairs that could be read. XDR is refused,
+//! because it is only used in on-disk labels.
 
 use std::borrow::Cow;
 
@@ -23,7 +25,8 @@ mod tests;
 /// The histograms in `vdev_stats_ex` that are read: the time in the disk, for reads and for writes.
 pub(super) const HISTOGRAMS: [&str; 2] = ["vdev_disk_r_lat_histo", "vdev_disk_w_lat_histo"];
 
-/// Limits of the decoder. Beyond them the rest of the input is not read, which is reported as a [`Fault`].
+/// Limits of the decoder. Beyond them the rest of the input is not read, which is reported as a
+/// [`Fault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Depth of nested lists, including the outermost. The kernel itself allows 20.
@@ -35,8 +38,13 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Enough for a pool of five thousand devices, each with its extended statistics (about 80 pairs).
-    pub const POOL: Limits = Limits { depth: 20, pairs: 400_000, passed_over: &["vdev_stats_ex"] };
+    /// Enough for a pool of five thousand devices, each with its extended statistics (about 80
+    /// pairs).
+    pub const POOL: Limits = Limits {
+        depth: 20,
+        pairs: 400_000,
+        passed_over: &["vdev_stats_ex"],
+    };
 }
 
 /// Why nothing could be decoded.
@@ -112,12 +120,17 @@ impl<'a> List<'a> {
     /// The value of the first pair of this name.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Value<'a>> {
-        self.pairs.iter().find(|(key, _)| key == name).map(|(_, value)| value)
+        self.pairs
+            .iter()
+            .find(|(key, _)| key == name)
+            .map(|(_, value)| value)
     }
 
     /// The names and values, in the order of the input.
     pub fn pairs(&self) -> impl Iterator<Item = (&str, &Value<'a>)> {
-        self.pairs.iter().map(|(name, value)| (name.as_ref(), value))
+        self.pairs
+            .iter()
+            .map(|(name, value)| (name.as_ref(), value))
     }
 
     /// The number under this name, if there is one of this type.
@@ -171,7 +184,9 @@ impl<'a> List<'a> {
 /// # Errors
 /// The header is invalid. A damaged pair is not an error but a [`Fault`] beside the other pairs.
 pub fn decode(input: &[u8], limits: Limits) -> Result<Decoded<'_>, Refusal> {
-    let &[encoding, order, _, _, ..] = input else { return Err(Refusal::Short(input.len())) };
+    let &[encoding, order, _, _, ..] = input else {
+        return Err(Refusal::Short(input.len()));
+    };
     match encoding {
         0 => {}
         1 => return Err(Refusal::Xdr),

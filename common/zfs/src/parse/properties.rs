@@ -1,16 +1,20 @@
-//! The properties of a dataset or a snapshot, from an OBJSET_STATS reply, and how much can still be written to a pool.
+//! The properties of a dataset or a snapshot, from an OBJSET_STATS reply, and how much can still be
+//! written to a pool.
 //!
-//! The reply is a packed list with a list `{value, source}` for each property (`dsl_dataset_stats` in OpenZFS
-//! `module/zfs/dsl_dataset.c`, `dsl_prop_nvlist_add_uint64` in `module/zfs/dsl_prop.c`), the same from 0.8 on.
+//! The reply is a packed list with a list `{value, source}` for each property (`dsl_dataset_stats`
+//! in OpenZFS `module/zfs/dsl_dataset.c`, `dsl_prop_nvlist_add_uint64` in `module/zfs/dsl_prop.c`),
+//! the same from 0.8 on.
 
 use super::model::{Pool, Writable};
 use super::nvlist::{self, Limits, Refusal, Value};
 use super::property_groups::{Key, OpenEbs, Space};
 
-/// What is known of a dataset or a snapshot. `None`: the kernel does not say it, or it does not apply.
+/// What is known of a dataset or a snapshot. `None`: the kernel does not say it, or it does not
+/// apply.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Properties {
-    /// When it was created, in seconds since 1970. A replicated snapshot has the time of the original.
+    /// When it was created, in seconds since 1970. A replicated snapshot has the time of the
+    /// original.
     pub creation: Option<u64>,
     /// Bytes that it refers to, compressed: REFER in `zfs list`.
     pub referenced: Option<u64>,
@@ -18,7 +22,8 @@ pub struct Properties {
     pub available: Option<u64>,
     /// When a snapshot was last created or destroyed, in seconds since 1970. Since OpenZFS 2.2.
     pub snapshots_changed: Option<u64>,
-    /// Present while a resumable `zfs receive` runs, and after it was interrupted. It changes when data arrives.
+    /// Present while a resumable `zfs receive` runs, and after it was interrupted. It changes when
+    /// data arrives.
     pub resume_token: Option<String>,
     /// Bytes that it refers to, before compression: `logicalreferenced`.
     pub logical_referenced: Option<u64>,
@@ -56,14 +61,18 @@ pub const BACKUP_PROPERTY: &str = "gjallarhorn:backup";
 const VOLUME: u64 = 3;
 
 impl Properties {
-    /// `mountpoint` of the dataset `name`, as `zfs get` shows it: a path, `legacy` or `none`. `None` for a zvol.
+    /// `mountpoint` of the dataset `name`, as `zfs get` shows it: a path, `legacy` or `none`.
+    /// `None` for a zvol.
     #[must_use]
     pub fn mount_point_of(&self, name: &str) -> Option<String> {
         let point = match &self.mount_point {
             None => format!("/{name}"),
             Some((value, _)) if !value.starts_with('/') => value.clone(),
             // The source of a value that was received for this very dataset is `$recvd`.
-            Some((value, source)) => match name.strip_prefix(source.as_str()).filter(|rest| rest.starts_with('/')) {
+            Some((value, source)) => match name
+                .strip_prefix(source.as_str())
+                .filter(|rest| rest.starts_with('/'))
+            {
                 Some(rest) => format!("{}{rest}", value.trim_end_matches('/')),
                 None => value.clone(),
             },
@@ -104,8 +113,8 @@ pub fn properties(packed: &[u8]) -> Result<Properties, Refusal> {
     })
 }
 
-/// The latest `creation` in a reply to GET_BOOKMARKS, which has the properties of each bookmark (`dsl_bookmark_fetch_props` in
-/// `module/zfs/dsl_bookmark.c`).
+/// The latest `creation` in a reply to GET_BOOKMARKS, which has the properties of each bookmark
+/// (`dsl_bookmark_fetch_props` in `module/zfs/dsl_bookmark.c`).
 #[must_use]
 pub fn newest_bookmark(packed: &[u8]) -> Option<u64> {
     let bookmarks = nvlist::decode(packed, Limits::POOL).ok()?.list;
@@ -113,11 +122,15 @@ pub fn newest_bookmark(packed: &[u8]) -> Option<u64> {
         Value::List(properties) => properties.list("creation")?.number("value"),
         _ => None,
     };
-    bookmarks.pairs().filter_map(|(_, bookmark)| created(bookmark)).max()
+    bookmarks
+        .pairs()
+        .filter_map(|(_, bookmark)| created(bookmark))
+        .max()
 }
 
-/// How much can still be written to `pool`, from the reply for its root dataset. `None` if that is unknown, which is also the
-/// case if the root dataset has a `refquota` or `refreservation`: then its `available` does not apply to other datasets.
+/// How much can still be written to `pool`, from the reply for its root dataset. `None` if that is
+/// unknown, which is also the case if the root dataset has a `refquota` or `refreservation`: then
+/// its `available` does not apply to other datasets.
 #[must_use]
 pub fn writable(pool: &Pool, reply: &[u8]) -> Option<Writable> {
     let properties = nvlist::decode(reply, Limits::POOL).ok()?.list;
@@ -127,18 +140,29 @@ pub fn writable(pool: &Pool, reply: &[u8]) -> Option<Writable> {
         return None;
     }
     let usable = pool.usable()?.min(set("quota").unwrap_or(u64::MAX));
-    Some(Writable { available: value("available")?, usable })
+    Some(Writable {
+        available: value("available")?,
+        usable,
+    })
 }
 
-/// A reply with only what [`writable`] reads. Other properties may be secret, such as `keylocation` and those of the user.
+/// A reply with only what [`writable`] reads. Other properties may be secret, such as `keylocation`
+/// and those of the user.
 #[must_use]
 pub fn only_space(reply: &[u8]) -> Vec<u8> {
     use nvlist::encode::{Item, pack};
-    let Ok(decoded) = nvlist::decode(reply, Limits::POOL) else { return Vec::new() };
-    let kept = ["available", "quota", "refquota", "refreservation"].into_iter().filter_map(|name| {
-        let value = Item::U64(decoded.list.list(name)?.number("value")?);
-        Some((name.to_owned(), Item::List(vec![("value".to_owned(), value)])))
-    });
+    let Ok(decoded) = nvlist::decode(reply, Limits::POOL) else {
+        return Vec::new();
+    };
+    let kept = ["available", "quota", "refquota", "refreservation"]
+        .into_iter()
+        .filter_map(|name| {
+            let value = Item::U64(decoded.list.list(name)?.number("value")?);
+            Some((
+                name.to_owned(),
+                Item::List(vec![("value".to_owned(), value)]),
+            ))
+        });
     pack(&kept.collect::<Vec<_>>(), true)
 }
 
@@ -149,7 +173,10 @@ mod tests {
     use crate::parse::nvlist::encode::{Item, pack};
 
     fn property(name: &str, value: Item) -> (String, Item) {
-        (name.to_owned(), Item::List(vec![("value".to_owned(), value)]))
+        (
+            name.to_owned(),
+            Item::List(vec![("value".to_owned(), value)]),
+        )
     }
 
     #[test]
@@ -158,7 +185,10 @@ mod tests {
             &[
                 property("creation", Item::U64(1_797_595_200)),
                 property("snapshots_changed", Item::U64(1_797_600_000)),
-                property("receive_resume_token", Item::Text("1-f00-e8-789c".to_owned())),
+                property(
+                    "receive_resume_token",
+                    Item::Text("1-f00-e8-789c".to_owned()),
+                ),
             ],
             true,
         );
@@ -185,9 +215,20 @@ mod tests {
             (Some(("legacy", "tank")), "legacy"),
         ] {
             let text = |key: &str, text: &str| field(key, Item::Text(text.to_owned()));
-            let set = set.map(|(value, source)| Item::List(vec![text("value", value), text("source", source)]));
-            let all: Vec<_> = set.map(|set| field("mountpoint", set)).into_iter().collect();
-            assert_eq!(properties(&pack(&all, true)).unwrap().mount_point_of("tank/users/eva").unwrap(), expected);
+            let set = set.map(|(value, source)| {
+                Item::List(vec![text("value", value), text("source", source)])
+            });
+            let all: Vec<_> = set
+                .map(|set| field("mountpoint", set))
+                .into_iter()
+                .collect();
+            assert_eq!(
+                properties(&pack(&all, true))
+                    .unwrap()
+                    .mount_point_of("tank/users/eva")
+                    .unwrap(),
+                expected
+            );
         }
         let volume = properties(&pack(&[property("type", Item::U64(3))], true)).unwrap();
         assert_eq!(volume.mount_point_of("tank/disk"), None);
@@ -195,23 +236,51 @@ mod tests {
 
     #[test]
     fn the_newest_bookmark_is_found() {
-        let bookmark = |name: &str, time| field(name, Item::List(vec![property("creation", Item::U64(time))]));
-        assert_eq!(newest_bookmark(&pack(&[bookmark("a", 7), bookmark("b", 9), bookmark("c", 8)], true)), Some(9));
-        assert_eq!([newest_bookmark(&pack(&[], true)), newest_bookmark(b"no list")], [None; 2]);
+        let bookmark = |name: &str, time| {
+            field(
+                name,
+                Item::List(vec![property("creation", Item::U64(time))]),
+            )
+        };
+        assert_eq!(
+            newest_bookmark(&pack(
+                &[bookmark("a", 7), bookmark("b", 9), bookmark("c", 8)],
+                true
+            )),
+            Some(9)
+        );
+        assert_eq!(
+            [
+                newest_bookmark(&pack(&[], true)),
+                newest_bookmark(b"no list")
+            ],
+            [None; 2]
+        );
     }
 
     /// A raidz of 1500 bytes with a special mirror and a log beside it: 1000 bytes are for data.
     fn pool() -> Pool {
-        let sized = |node: Node, space, usable| node.stat(place::SPACE, space).stat(place::USABLE, usable);
-        let special = Node::new("mirror", disks('s', 2)).with("alloc_bias", Item::Text("special".into()));
+        let sized =
+            |node: Node, space, usable| node.stat(place::SPACE, space).stat(place::USABLE, usable);
+        let special =
+            Node::new("mirror", disks('s', 2)).with("alloc_bias", Item::Text("special".into()));
         let log = Node::disk("log").with("is_log", Item::U64(1));
-        Reply::new(vec![sized(Node::raidz(1, disks('a', 3)), 1500, 1000), sized(special, 70, 70), sized(log, 90, 0)])
-            .pool()
+        Reply::new(vec![
+            sized(Node::raidz(1, disks('a', 3)), 1500, 1000),
+            sized(special, 70, 70),
+            sized(log, 90, 0),
+        ])
+        .pool()
     }
 
     fn parsed(properties: &[(&str, u64)]) -> Option<Writable> {
-        let property = |(name, value): &(&str, u64)| field(name, Item::List(vec![field("value", Item::U64(*value))]));
-        writable(&pool(), &pack(&properties.iter().map(property).collect::<Vec<_>>(), true))
+        let property = |(name, value): &(&str, u64)| {
+            field(name, Item::List(vec![field("value", Item::U64(*value))]))
+        };
+        writable(
+            &pool(),
+            &pack(&properties.iter().map(property).collect::<Vec<_>>(), true),
+        )
     }
 
     #[test]
@@ -219,15 +288,36 @@ mod tests {
         let limits = [("quota", 0), ("refquota", 0), ("refreservation", 0)];
         assert_eq!(
             parsed(&[&[("available", 30)], &limits[..]].concat()),
-            Some(Writable { available: 30, usable: 1000 })
+            Some(Writable {
+                available: 30,
+                usable: 1000
+            })
         );
-        assert_eq!(parsed(&[("available", 0)]), Some(Writable { available: 0, usable: 1000 }));
+        assert_eq!(
+            parsed(&[("available", 0)]),
+            Some(Writable {
+                available: 0,
+                usable: 1000
+            })
+        );
     }
 
     #[test]
     fn a_quota_of_the_root_dataset_holds_for_the_whole_pool() {
-        assert_eq!(parsed(&[("available", 30), ("quota", 200)]), Some(Writable { available: 30, usable: 200 }));
-        assert_eq!(parsed(&[("available", 30), ("quota", 9000)]), Some(Writable { available: 30, usable: 1000 }));
+        assert_eq!(
+            parsed(&[("available", 30), ("quota", 200)]),
+            Some(Writable {
+                available: 30,
+                usable: 200
+            })
+        );
+        assert_eq!(
+            parsed(&[("available", 30), ("quota", 9000)]),
+            Some(Writable {
+                available: 30,
+                usable: 1000
+            })
+        );
     }
 
     #[test]
@@ -240,7 +330,13 @@ mod tests {
     fn an_unknown_size_is_absent() {
         assert_eq!(parsed(&[("used", 30)]), None);
         assert_eq!(writable(&pool(), b"no list"), None);
-        let available = pack(&[field("available", Item::List(vec![field("value", Item::U64(30))]))], true);
+        let available = pack(
+            &[field(
+                "available",
+                Item::List(vec![field("value", Item::U64(30))]),
+            )],
+            true,
+        );
         assert_eq!(writable(&Pool::default(), &available), None);
     }
 }

@@ -1,6 +1,7 @@
 //! Properties of a dataset that belong together: its space, its key, and what OpenEBS notes on it.
 //!
-//! The names are those of zfsprops(7). The kernel gives 0 for a quota or a reservation that is not set.
+//! The names are those of zfsprops(7). The kernel gives 0 for a quota or a reservation that is not
+//! set.
 
 use super::nvlist::List;
 
@@ -65,12 +66,18 @@ impl Key {
             2 => true,
             _ => return None,
         };
-        let root = properties.list("encryptionroot").and_then(|root| root.text("value"));
-        Some(Key { is_loaded, root: root.map(str::to_owned) })
+        let root = properties
+            .list("encryptionroot")
+            .and_then(|root| root.text("value"));
+        Some(Key {
+            is_loaded,
+            root: root.map(str::to_owned),
+        })
     }
 }
 
-/// The user properties that zfs-localpv of OpenEBS sets on a new volume, in its releases after 2.11.
+/// The user properties that zfs-localpv of OpenEBS sets on a new volume, in its releases after
+/// 2.11.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenEbs {
     pub(super) namespace: String,
@@ -93,7 +100,8 @@ impl OpenEbs {
 
 /// The text, if an object of Kubernetes can have it as its name. A user property can hold anything.
 fn object_name(text: &str) -> Option<String> {
-    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-.".contains(&byte);
+    let is_allowed =
+        |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-.".contains(&byte);
     let begins = text.starts_with(|first: char| first.is_ascii_alphanumeric());
     (begins && text.len() <= 253 && text.bytes().all(is_allowed)).then(|| text.to_owned())
 }

@@ -1,7 +1,7 @@
 //! Decides which devices of a pool need attention, in which order, and what to do about each.
 //!
-//! The first step raises the redundancy of the weakest vdev that has lost some. A disk whose place a spare has taken comes last,
-//! because replacing it raises nothing.
+//! The first step raises the redundancy of the weakest vdev that has lost some. A disk whose place
+//! a spare has taken comes last, because replacing it raises nothing.
 
 use super::model::{Pool, Vdev, VdevKind, VdevState};
 use super::redundancy::{complete, holds_data, of_top};
@@ -63,15 +63,25 @@ enum Effect {
     Nothing,
 }
 
-/// The data and log devices that need attention, the most urgent first. There is one for each place in a vdev.
+/// The data and log devices that need attention, the most urgent first. There is one for each place
+/// in a vdev.
 #[must_use]
 pub fn order(pool: &Pool) -> Vec<Repair<'_>> {
     let mut found = Vec::new();
     for top in pool.tops() {
         let remaining = of_top(top).map_or(i64::MAX, |redundancy| redundancy.remaining);
-        let is_group = matches!(top.kind, VdevKind::Mirror | VdevKind::Raidz(_) | VdevKind::Draid(_));
-        for place in if is_group { &top.children } else { std::slice::from_ref(top) } {
-            let Some(mut repair) = of_place(place) else { continue };
+        let is_group = matches!(
+            top.kind,
+            VdevKind::Mirror | VdevKind::Raidz(_) | VdevKind::Draid(_)
+        );
+        for place in if is_group {
+            &top.children
+        } else {
+            std::slice::from_ref(top)
+        } {
+            let Some(mut repair) = of_place(place) else {
+                continue;
+            };
             let is_lost = complete(place) == Some(false);
             if is_lost && remaining < 0 && holds_data(top) && repair.step == Step::Replace {
                 repair.step = Step::Reconnect;
@@ -89,7 +99,8 @@ pub fn order(pool: &Pool) -> Vec<Repair<'_>> {
     found.into_iter().map(|(_, repair)| repair).collect()
 }
 
-/// What to do about one side of a mirror or one column of a raidz: a device, or a device with its spares and replacements.
+/// What to do about one side of a mirror or one column of a raidz: a device, or a device with its
+/// spares and replacements.
 fn of_place(place: &Vdev) -> Option<Repair<'_>> {
     let devices = || place.walk().filter(|vdev| vdev.is_leaf());
     let is_filling = |device: &Vdev| device.serves() == Some(true) && device.incomplete;
@@ -104,7 +115,11 @@ fn of_place(place: &Vdev) -> Option<Repair<'_>> {
         }
         Step::Wait
     } else if place.kind == VdevKind::Sparing
-        && place.children.iter().skip(1).any(|spare| is_sound(spare) && !spare.incomplete)
+        && place
+            .children
+            .iter()
+            .skip(1)
+            .any(|spare| is_sound(spare) && !spare.incomplete)
     {
         Step::Spared
     } else if devices().any(is_filling) {

@@ -1,9 +1,11 @@
-//! The reply of the kernel to POOL_STATS: two error numbers and the packed list, which is not parsed here.
+//! The reply of the kernel to POOL_STATS: two error numbers and the packed list, which is not
+//! parsed here.
 //!
-//! Also the formats in which a reply is stored (a recording on disk) and sent (the answer of the child process).
+//! Also the formats in which a reply is stored (a recording on disk) and sent (the answer of the
+//! child process).
 
-/// A reply of the kernel. A pool that failed to open is answered with `errno` 0, the reason in `cookie`, and the list
-/// (`zfs_ioc_pool_stats` in OpenZFS `module/zfs/zfs_ioctl.c`).
+/// A reply of the kernel. A pool that failed to open is answered with `errno` 0, the reason in
+/// `cookie`, and the list (`zfs_ioc_pool_stats` in OpenZFS `module/zfs/zfs_ioctl.c`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reply {
     /// Error number of the call itself, 0 if it succeeded.
@@ -34,17 +36,28 @@ impl Reply {
     /// # Errors
     /// [`BadForm::Head`].
     pub fn from_recording(bytes: &[u8]) -> Result<Reply, BadForm> {
-        let end = bytes.iter().position(|byte| *byte == b'\n').unwrap_or(bytes.len());
+        let end = bytes
+            .iter()
+            .position(|byte| *byte == b'\n')
+            .unwrap_or(bytes.len());
         let (head, rest) = bytes.split_at(end);
         let head = String::from_utf8_lossy(head);
-        let numbers = head_numbers(&head).ok_or_else(|| BadForm::Head(head.chars().take(60).collect()))?;
-        Ok(Reply { errno: numbers.0, cookie: numbers.1, packed: rest.get(1..).unwrap_or_default().to_vec() })
+        let numbers =
+            head_numbers(&head).ok_or_else(|| BadForm::Head(head.chars().take(60).collect()))?;
+        Ok(Reply {
+            errno: numbers.0,
+            cookie: numbers.1,
+            packed: rest.get(1..).unwrap_or_default().to_vec(),
+        })
     }
 }
 
 fn head_numbers(head: &str) -> Option<(i32, u64)> {
     let (errno, cookie) = head.trim_end().split_once(' ')?;
-    Some((errno.strip_prefix("errno=")?.parse().ok()?, cookie.strip_prefix("cookie=")?.parse().ok()?))
+    Some((
+        errno.strip_prefix("errno=")?.parse().ok()?,
+        cookie.strip_prefix("cookie=")?.parse().ok()?,
+    ))
 }
 
 /// The answer of the child process: the reply of the kernel, or why the kernel could not be asked.
@@ -65,12 +78,17 @@ const KERNEL: u8 = 0;
 const UNASKED: u8 = 1;
 
 impl Answer {
-    /// Encodes the answer for the pipe: either the list, errno and cookie (little endian), or the reason and its kind. The last
-    /// byte says which of the two. The list comes first, so that it does not have to be copied.
+    /// Encodes the answer for the pipe: either the list, errno and cookie (little endian), or the
+    /// reason and its kind. The last byte says which of the two. The list comes first, so that it
+    /// does not have to be copied.
     #[must_use]
     pub fn packed(self) -> Vec<u8> {
         match self {
-            Answer::Kernel(Reply { errno, cookie, mut packed }) => {
+            Answer::Kernel(Reply {
+                errno,
+                cookie,
+                mut packed,
+            }) => {
                 packed.extend(errno.to_le_bytes());
                 packed.extend(cookie.to_le_bytes());
                 packed.push(KERNEL);
@@ -91,7 +109,10 @@ impl Answer {
             Some(KERNEL) => kernel(bytes).ok_or(short).map(Answer::Kernel),
             Some(UNASKED) => {
                 let kind = bytes.pop().ok_or(short)?;
-                Ok(Answer::Unasked { kind, why: String::from_utf8_lossy(&bytes).into_owned() })
+                Ok(Answer::Unasked {
+                    kind,
+                    why: String::from_utf8_lossy(&bytes).into_owned(),
+                })
             }
             Some(other) => Err(BadForm::Kind(other)),
         }
@@ -101,9 +122,17 @@ impl Answer {
 fn kernel(mut bytes: Vec<u8>) -> Option<Reply> {
     let (rest, cookie) = bytes.split_last_chunk::<8>()?;
     let (rest, errno) = rest.split_last_chunk::<4>()?;
-    let (errno, cookie, length) = (i32::from_le_bytes(*errno), u64::from_le_bytes(*cookie), rest.len());
+    let (errno, cookie, length) = (
+        i32::from_le_bytes(*errno),
+        u64::from_le_bytes(*cookie),
+        rest.len(),
+    );
     bytes.truncate(length);
-    Some(Reply { errno, cookie, packed: bytes })
+    Some(Reply {
+        errno,
+        cookie,
+        packed: bytes,
+    })
 }
 
 #[cfg(test)]
@@ -115,11 +144,27 @@ mod tests {
     #[test]
     fn a_recording_is_a_line_and_the_bytes_of_the_kernel() {
         let reply = Reply::from_recording(b"errno=0 cookie=2\n\0\x01\n\n").unwrap();
-        assert_eq!(reply, Reply { errno: 0, cookie: 2, packed: b"\0\x01\n\n".to_vec() });
+        assert_eq!(
+            reply,
+            Reply {
+                errno: 0,
+                cookie: 2,
+                packed: b"\0\x01\n\n".to_vec()
+            }
+        );
         let empty = Reply::from_recording(b"errno=13 cookie=0\n").unwrap();
-        assert_eq!(empty, Reply { errno: 13, ..Reply::default() });
+        assert_eq!(
+            empty,
+            Reply {
+                errno: 13,
+                ..Reply::default()
+            }
+        );
         for bad in ["", "errno=0", "errno=x cookie=1\n", "cookie=0 errno=0\n"] {
-            assert!(matches!(Reply::from_recording(bad.as_bytes()), Err(BadForm::Head(_))), "{bad}");
+            assert!(
+                matches!(Reply::from_recording(bad.as_bytes()), Err(BadForm::Head(_))),
+                "{bad}"
+            );
         }
     }
 

@@ -5,7 +5,8 @@
 use gjallarhorn_service::label_values;
 
 label_values! {
-    /// The state of a pool in the kstat `state`, which is read without locks (`spa_state_to_name` in OpenZFS `spa_misc.c`).
+    /// The state of a pool in the kstat `state`, which is read without locks (`spa_state_to_name`
+    /// in OpenZFS `spa_misc.c`).
     pub enum PoolState {
         /// Healthy.
         Online = "online",
@@ -197,7 +198,8 @@ label_values! {
         FeaturesDisabled = "features_disabled",
         /// Features are enabled that the `compatibility` property does not name.
         FeaturesIncompatible = "features_incompatible",
-        /// Deprecated: the `compatibility` property names a list that cannot be read. False without a list, otherwise unknown.
+        /// Deprecated: the `compatibility` property names a list that cannot be read. False without
+        /// a list, otherwise unknown.
         CompatibilityError = "compatibility_error",
         /// The pool uses a feature the module does not support.
         UnsupportedFeature = "unsupported_feature",

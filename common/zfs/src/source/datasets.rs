@@ -19,7 +19,8 @@ use crate::parse::reply::Reply;
 #[cfg(test)]
 mod tests;
 
-/// How long one question may take. A page of a list takes about a second at most, unless a disk hangs.
+/// How long one question may take. A page of a list takes about a second at most, unless a disk
+/// hangs.
 const DEADLINE: Duration = Duration::from_secs(10);
 /// Pages of one list: a million names.
 const PAGES: usize = 1000;
@@ -32,8 +33,8 @@ pub trait Ask: Send {
     /// It cannot be asked, or did not answer in time.
     fn properties(&mut self, name: &str) -> Result<Option<Properties>, Failure>;
 
-    /// One page of a list, from the position `cookie` on. The reply has the position of the next page, and the error number
-    /// `ESRCH` at the end of the list.
+    /// One page of a list, from the position `cookie` on. The reply has the position of the next
+    /// page, and the error number `ESRCH` at the end of the list.
     ///
     /// # Errors
     /// It cannot be asked, or did not answer in time.
@@ -47,7 +48,8 @@ pub trait Ask: Send {
         Ok(None)
     }
 
-    /// When the snapshot of the newest bookmark of a dataset was created, in seconds since 1970; `None` if none is told.
+    /// When the snapshot of the newest bookmark of a dataset was created, in seconds since 1970;
+    /// `None` if none is told.
     ///
     /// # Errors
     /// It cannot be asked, or did not answer in time.
@@ -72,11 +74,13 @@ impl Ask for Arc<Mutex<Kernel>> {
     }
 
     fn newest_bookmark(&mut self, name: &str) -> Result<Option<u64>, Failure> {
-        Ok(if_told(lock(self).bookmarks(name, DEADLINE))?.and_then(|reply| newest_bookmark(&reply.packed)))
+        Ok(if_told(lock(self).bookmarks(name, DEADLINE))?
+            .and_then(|reply| newest_bookmark(&reply.packed)))
     }
 }
 
-/// A reply that one can do without: `None` if the kernel refuses the call, or a recording does not have it.
+/// A reply that one can do without: `None` if the kernel refuses the call, or a recording does not
+/// have it.
 fn if_told(reply: Result<Reply, Failure>) -> Result<Option<Reply>, Failure> {
     match reply {
         Ok(reply) => Ok((reply.errno == 0).then_some(reply)),
@@ -85,14 +89,16 @@ fn if_told(reply: Result<Reply, Failure>) -> Result<Option<Reply>, Failure> {
     }
 }
 
-/// The properties in a reply to OBJSET_STATS; `None` if there is no dataset or snapshot of this name.
+/// The properties in a reply to OBJSET_STATS; `None` if there is no dataset or snapshot of this
+/// name.
 fn read(name: &str, reply: &Reply) -> Result<Option<Properties>, Failure> {
     match Errno::from_raw(reply.errno) {
         Errno::ENOENT => return Ok(None),
         _ if reply.packed.is_empty() => return Err(refusal(name, reply.errno)),
         _ => {}
     }
-    let malformed = |error| Failure::new(FailureKind::Malformed, "read the properties of", name).because(error);
+    let malformed =
+        |error| Failure::new(FailureKind::Malformed, "read the properties of", name).because(error);
     properties(&reply.packed).map(Some).map_err(malformed)
 }
 
@@ -122,13 +128,19 @@ impl Datasets {
     ///
     /// # Errors
     /// As [`Datasets::properties`], and `oversized` for more than a million entries.
-    pub fn list(&mut self, list: List, name: &str, mut each: impl FnMut(Entry<'_>)) -> Result<(), Failure> {
+    pub fn list(
+        &mut self,
+        list: List,
+        name: &str,
+        mut each: impl FnMut(Entry<'_>),
+    ) -> Result<(), Failure> {
         let mut cookie = 0;
         for _ in 0..PAGES {
             self.check(name)?;
             let reply = self.kernel.page(list, name, cookie)?;
             let entries = listing::entries(&reply.packed);
-            let malformed = |error| Failure::new(FailureKind::Malformed, "list", name).because(error);
+            let malformed =
+                |error| Failure::new(FailureKind::Malformed, "list", name).because(error);
             entries.map_err(malformed)?.into_iter().for_each(&mut each);
             match Errno::from_raw(reply.errno) {
                 Errno::ESRCH => return Ok(()),

@@ -1,14 +1,18 @@
-//! The ioctl calls of `/dev/zfs` that are used: POOL_STATS, OBJSET_STATS, and four that list datasets, snapshots, bookmarks and
-//! the numbers of objects.
+//! The ioctl calls of `/dev/zfs` that are used: POOL_STATS, OBJSET_STATS, and four that list
+//! datasets, snapshots, bookmarks and the numbers of objects.
 //!
-//! They need no privileges: the module allows them to everyone who can open the device, and udev allows that to all users. The
-//! layout of `zfs_cmd_t` is that of OpenZFS `include/sys/zfs_ioctl.h`. The offsets below were checked by compiling the structs
-//! of 0.8.6, 2.0.7, 2.1.11, 2.2.9, 2.3.8 and 2.4.4, on x86_64 and aarch64.
+//! They need no privileges: the module allows them to everyone who can open the device, and udev
+//! allows that to all users. The layout of `zfs_cmd_t` is that of OpenZFS
+//! `include/sys/zfs_ioctl.h`. The offsets below were checked by compiling the structs of 0.8.6,
+//! 2.0.7, 2.1.11, 2.2.9, 2.3.8 and 2.4.4, on x86_64 and aarch64.
 //!
-//! The calls that list return one name each. The child collects many of them into one page, so that the exporter does not have
-//! to ask for each. `crate::parse::listing` reads a page.
+//! The calls that list return one name each. The child collects many of them into one page, so that
+//! the exporter does not have to ask for each. `crate::parse::listing` reads a page.
 
-#![expect(unsafe_code, reason = "a system call whose argument is a buffer has no safe form")]
+#![expect(
+    unsafe_code,
+    reason = "a system call whose argument is a buffer has no safe form"
+)]
 
 use std::fs::File;
 use std::os::fd::AsRawFd;
@@ -27,7 +31,8 @@ pub(super) enum Call {
     PoolStats,
     /// `ZFS_IOC_OBJSET_STATS` of a dataset.
     ObjsetStats,
-    /// `ZFS_IOC_DATASET_LIST_NEXT`: a page of the datasets directly below a dataset, from a position on.
+    /// `ZFS_IOC_DATASET_LIST_NEXT`: a page of the datasets directly below a dataset, from a
+    /// position on.
     Datasets(u64),
     /// `ZFS_IOC_SNAPSHOT_LIST_NEXT`: a page of the snapshots of a dataset, from a position on.
     Snapshots(u64),
@@ -51,7 +56,8 @@ impl Call {
     }
 }
 
-/// Larger than any version's `zfs_cmd_t` (13,736 bytes in 0.8.6, 13,744 since 2.1). The kernel copies its own size.
+/// Larger than any version's `zfs_cmd_t` (13,736 bytes in 0.8.6, 13,744 since 2.1). The kernel
+/// copies its own size.
 const COMMAND_BYTES: usize = 16 * 1024;
 /// The first buffer, as large as that of libzfs: enough for a pool of about thirty devices.
 const FIRST_BUFFER: usize = 256 * 1024;
@@ -74,8 +80,9 @@ mod at {
 #[repr(C, align(8))]
 struct Command([u8; COMMAND_BYTES]);
 
-/// Makes the call, and repeats it with a larger buffer if the first was too small. The list is written to `buffer`, which is
-/// reused for every call: allocating new memory would take as long as the call itself.
+/// Makes the call, and repeats it with a larger buffer if the first was too small. The list is
+/// written to `buffer`, which is reused for every call: allocating new memory would take as long as
+/// the call itself.
 pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) -> Reply {
     if let Call::Datasets(cookie) | Call::Snapshots(cookie) = call {
         return page(device, call, cookie, name, buffer);
@@ -86,7 +93,12 @@ pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) 
     }
     buffer.reserve_exact(FIRST_BUFFER);
     match ask(device, call, name, buffer) {
-        (Reply { errno, mut packed, .. }, needed) if errno == Errno::ENOMEM as i32 && needed <= LAST_BUFFER => {
+        (
+            Reply {
+                errno, mut packed, ..
+            },
+            needed,
+        ) if errno == Errno::ENOMEM as i32 && needed <= LAST_BUFFER => {
             // A disk may be added between the two calls.
             packed.reserve_exact(usize::try_from(needed).unwrap_or_default() + FIRST_BUFFER);
             ask(device, call, name, packed).0
@@ -95,28 +107,59 @@ pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) 
     }
 }
 
-/// Makes one call. Returns the reply and the size of the list, which the kernel gives even if the buffer was too small.
-/// `buffer` must be empty.
+/// Makes one call. Returns the reply and the size of the list, which the kernel gives even if the
+/// buffer was too small. `buffer` must be empty.
 fn ask(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) -> (Reply, u64) {
     let mut command = Command([0; COMMAND_BYTES]);
     if name.len() >= NAME_BYTES || name.contains('\0') {
-        return (Reply { errno: Errno::ENAMETOOLONG as i32, cookie: 0, packed: buffer }, 0);
+        return (
+            Reply {
+                errno: Errno::ENAMETOOLONG as i32,
+                cookie: 0,
+                packed: buffer,
+            },
+            0,
+        );
     }
     put(&mut command, at::NAME, name.as_bytes());
-    put(&mut command, at::DESTINATION, &(buffer.as_mut_ptr() as u64).to_ne_bytes());
-    put(&mut command, at::DESTINATION_SIZE, &(buffer.capacity() as u64).to_ne_bytes());
-    // SAFETY: the kernel reads and writes `zfs_cmd_t`, which is smaller than `command`, and writes at most
-    // DESTINATION_SIZE bytes to DESTINATION, which is `buffer` with exactly that capacity; both outlive the call.
-    let result = unsafe { nix::libc::ioctl(device.as_raw_fd(), call.request() as _, &raw mut command.0) };
+    put(
+        &mut command,
+        at::DESTINATION,
+        &(buffer.as_mut_ptr() as u64).to_ne_bytes(),
+    );
+    put(
+        &mut command,
+        at::DESTINATION_SIZE,
+        &(buffer.capacity() as u64).to_ne_bytes(),
+    );
+    // SAFETY: the kernel reads and writes `zfs_cmd_t`, which is smaller than `command`, and writes
+    // at most DESTINATION_SIZE bytes to DESTINATION, which is `buffer` with exactly that capacity;
+    // both outlive the call.
+    let result =
+        unsafe { nix::libc::ioctl(device.as_raw_fd(), call.request() as _, &raw mut command.0) };
     let errno = if result == -1 { Errno::last_raw() } else { 0 };
     let size = number(&command, at::DESTINATION_SIZE);
     // The flag alone is not enough: it is also set if the list did not fit.
-    let filled = errno == 0 && command.0.get(at::DESTINATION_FILLED).is_some_and(|flag| *flag != 0);
-    if let Some(written) = usize::try_from(size).ok().filter(|size| filled && *size <= buffer.capacity()) {
+    let filled = errno == 0
+        && command
+            .0
+            .get(at::DESTINATION_FILLED)
+            .is_some_and(|flag| *flag != 0);
+    if let Some(written) = usize::try_from(size)
+        .ok()
+        .filter(|size| filled && *size <= buffer.capacity())
+    {
         // SAFETY: a successful call that has filled DESTINATION has written `size` bytes.
         unsafe { buffer.set_len(written) };
     }
-    (Reply { errno, cookie: number(&command, at::COOKIE), packed: buffer }, size)
+    (
+        Reply {
+            errno,
+            cookie: number(&command, at::COOKIE),
+            packed: buffer,
+        },
+        size,
+    )
 }
 
 fn put(command: &mut Command, at: usize, bytes: &[u8]) {
@@ -126,7 +169,9 @@ fn put(command: &mut Command, at: usize, bytes: &[u8]) {
 }
 
 fn number(command: &Command, at: usize) -> u64 {
-    command.0[at..].first_chunk().map_or(0, |bytes| u64::from_ne_bytes(*bytes))
+    command.0[at..]
+        .first_chunk()
+        .map_or(0, |bytes| u64::from_ne_bytes(*bytes))
 }
 
 /// Names in a page.
@@ -137,18 +182,27 @@ const PAGE_TIME: Duration = Duration::from_secs(1);
 /// Offsets of fields of `zc_objset_stats` in `zfs_cmd_t`, the same from 0.8.6 to 2.4.4.
 const CREATETXG: usize = 12712;
 const GUID: usize = 12720;
-/// The offset of `zc_simple`, and the same in 2.3.1, whose `zinject_record_t` is 16 bytes longer. Both are set in every version: the
-/// other one is in `zc_flags` or `zc_fromobj`, which the calls that list do not read.
+/// The offset of `zc_simple`, and the same in 2.3.1, whose `zinject_record_t` is 16 bytes longer.
+/// Both are set in every version: the other one is in `zc_flags` or `zc_fromobj`, which the calls
+/// that list do not read.
 const SIMPLE: [usize; 2] = [13668, 13684];
 
-/// One page of the list of `name`, from the position `cookie` on. In the reply, `cookie` is the position of the next page and
-/// `errno` is 0 if there may be one, or `ESRCH` at the end of the list.
+/// One page of the list of `name`, from the position `cookie` on. In the reply, `cookie` is the
+/// position of the next page and `errno` is 0 if there may be one, or `ESRCH` at the end of the
+/// list.
 fn page(device: &File, call: Call, cookie: u64, name: &str, mut packed: Vec<u8>) -> Reply {
     packed.clear();
     let begun = Timestamp::now();
-    let mut reply = Reply { errno: 0, cookie, packed };
+    let mut reply = Reply {
+        errno: 0,
+        cookie,
+        packed,
+    };
     if name.len() >= NAME_BYTES || name.contains('\0') {
-        return Reply { errno: Errno::ENAMETOOLONG as i32, ..reply };
+        return Reply {
+            errno: Errno::ENAMETOOLONG as i32,
+            ..reply
+        };
     }
     let mut simple = true;
     for _ in 0..PAGE {
@@ -161,9 +215,17 @@ fn page(device: &File, call: Call, cookie: u64, name: &str, mut packed: Vec<u8>)
         match command {
             Ok(command) => {
                 // The name that was asked for, a `/` or `@`, and the name that was found.
-                let found = command.0[..NAME_BYTES].split(|byte| *byte == 0).next().unwrap_or_default();
+                let found = command.0[..NAME_BYTES]
+                    .split(|byte| *byte == 0)
+                    .next()
+                    .unwrap_or_default();
                 let found = found.get(name.len() + 1..).unwrap_or_default();
-                listing::push(&mut reply.packed, number(&command, CREATETXG), number(&command, GUID), found);
+                listing::push(
+                    &mut reply.packed,
+                    number(&command, CREATETXG),
+                    number(&command, GUID),
+                    found,
+                );
                 reply.cookie = number(&command, at::COOKIE);
             }
             Err(errno) => return Reply { errno, ..reply },
@@ -192,9 +254,16 @@ fn next_command(cookie: u64, name: &str, simple: bool) -> Command {
 
 /// Counts the objects of a dataset, up to `most`. The number is the `cookie` of the reply.
 fn objects(device: &File, most: u64, name: &str, packed: Vec<u8>) -> Reply {
-    let mut reply = Reply { errno: 0, cookie: 0, packed };
+    let mut reply = Reply {
+        errno: 0,
+        cookie: 0,
+        packed,
+    };
     if name.len() >= NAME_BYTES || name.contains('\0') {
-        return Reply { errno: Errno::ENAMETOOLONG as i32, ..reply };
+        return Reply {
+            errno: Errno::ENAMETOOLONG as i32,
+            ..reply
+        };
     }
     let mut object = 0_u64;
     while reply.cookie < most {
@@ -213,10 +282,15 @@ fn objects(device: &File, most: u64, name: &str, packed: Vec<u8>) -> Reply {
 
 /// Makes a call whose whole answer is in `command`, which must name no buffer.
 fn without_list(device: &File, call: Call, mut command: Command) -> Result<Command, i32> {
-    // SAFETY: the kernel reads and writes `zfs_cmd_t`, which is smaller than `command`. It writes nothing else, because no
-    // buffer for properties is given.
-    let result = unsafe { nix::libc::ioctl(device.as_raw_fd(), call.request() as _, &raw mut command.0) };
-    if result == -1 { Err(Errno::last_raw()) } else { Ok(command) }
+    // SAFETY: the kernel reads and writes `zfs_cmd_t`, which is smaller than `command`. It writes
+    // nothing else, because no buffer for properties is given.
+    let result =
+        unsafe { nix::libc::ioctl(device.as_raw_fd(), call.request() as _, &raw mut command.0) };
+    if result == -1 {
+        Err(Errno::last_raw())
+    } else {
+        Ok(command)
+    }
 }
 
 #[cfg(test)]
@@ -225,10 +299,15 @@ mod tests {
 
     #[test]
     fn a_list_is_asked_for_the_fast_way_in_both_layouts() {
-        // `zc_inject_record` ends at 13648. Then come two numbers of 4 bytes, one of 8, one of 4, and `zc_simple`.
+        // `zc_inject_record` ends at 13648. Then come two numbers of 4 bytes, one of 8, one of 4,
+        // and `zc_simple`.
         for longer in [0, 16] {
             let at = 13648 + longer + 4 + 4 + 8 + 4;
-            assert_eq!([true, false].map(|simple| next_command(0, "tank", simple).0[at]), [1, 0], "{longer}");
+            assert_eq!(
+                [true, false].map(|simple| next_command(0, "tank", simple).0[at]),
+                [1, 0],
+                "{longer}"
+            );
         }
     }
 }

@@ -1,7 +1,9 @@
-//! Asks the kernel for the status of a pool and the properties of its root dataset, through a child process.
+//! Asks the kernel for the status of a pool and the properties of its root dataset, through a child
+//! process.
 //!
-//! [`Kernel`] is the side of the exporter, [`serve`] the main loop of the child. A question is a call and the name of a pool,
-//! the answer is an [`Answer`]. The child does not parse the reply of the kernel.
+//! [`Kernel`] is the side of the exporter, [`serve`] the main loop of the child. A question is a
+//! call and the name of a pool, the answer is an [`Answer`]. The child does not parse the reply of
+//! the kernel.
 //!
 //! In a recording, `dev/zfs` is a folder with a file for each pool and call.
 
@@ -21,9 +23,12 @@ use crate::parse::reply::{Answer, Reply};
 #[cfg(test)]
 mod tests;
 
-/// A question is one byte for the call, a position in a list, and a name of at most 255 bytes. An answer is the largest list and a
-/// few bytes.
-const BOUNDS: Bounds = Bounds { question: 264, answer: 16 * 1024 * 1024 + 64 };
+/// A question is one byte for the call, a position in a list, and a name of at most 255 bytes. An
+/// answer is the largest list and a few bytes.
+const BOUNDS: Bounds = Bounds {
+    question: 264,
+    answer: 16 * 1024 * 1024 + 64,
+};
 
 const POOL_STATS: u8 = b'p';
 const OBJSET_STATS: u8 = b'o';
@@ -53,20 +58,23 @@ impl Kernel {
     /// # Errors
     /// As [`Child::start`].
     pub fn start(arguments: &[String]) -> Result<Kernel, Failure> {
-        Ok(Kernel { child: Child::start(arguments, BOUNDS)? })
+        Ok(Kernel {
+            child: Child::start(arguments, BOUNDS)?,
+        })
     }
 
     /// Asks for the status of a pool (POOL_STATS). Blocks for at most `deadline`.
     ///
     /// # Errors
-    /// As [`Child::ask`]; `absent` or `denied` if the device cannot be opened. An error number of the kernel is not an error
-    /// here but part of the reply.
+    /// As [`Child::ask`]; `absent` or `denied` if the device cannot be opened. An error number of
+    /// the kernel is not an error here but part of the reply.
     pub fn pool_stats(&mut self, pool: &str, deadline: Duration) -> Result<Reply, Failure> {
         self.ask(POOL_STATS, pool, deadline)
     }
 
-    /// Asks for the properties of a pool's root dataset (OBJSET_STATS). Blocks for at most `deadline`. Only call it for a pool
-    /// that is open and can write: the kernel may have to read from its disks, and until they answer nothing else can be asked.
+    /// Asks for the properties of a pool's root dataset (OBJSET_STATS). Blocks for at most
+    /// `deadline`. Only call it for a pool that is open and can write: the kernel may have to read
+    /// from its disks, and until they answer nothing else can be asked.
     ///
     /// # Errors
     /// As [`Kernel::pool_stats`].
@@ -82,17 +90,27 @@ impl Kernel {
         self.ask(OBJSET_STATS, name, deadline)
     }
 
-    /// Asks for a page of the list of a dataset, as [`super::datasets::Ask::page`] describes it. Otherwise as
-    /// [`Kernel::root_dataset`].
+    /// Asks for a page of the list of a dataset, as [`super::datasets::Ask::page`] describes it.
+    /// Otherwise as [`Kernel::root_dataset`].
     ///
     /// # Errors
     /// As [`Kernel::pool_stats`].
-    pub fn page(&mut self, list: List, name: &str, cookie: u64, deadline: Duration) -> Result<Reply, Failure> {
+    pub fn page(
+        &mut self,
+        list: List,
+        name: &str,
+        cookie: u64,
+        deadline: Duration,
+    ) -> Result<Reply, Failure> {
         let call = match list {
             List::Datasets => DATASETS,
             List::Snapshots => SNAPSHOTS,
         };
-        self.exchange(&[&[call], &cookie.to_le_bytes()[..], name.as_bytes()].concat(), name, deadline)
+        self.exchange(
+            &[&[call], &cookie.to_le_bytes()[..], name.as_bytes()].concat(),
+            name,
+            deadline,
+        )
     }
 
     /// Asks for the bookmarks of a dataset. Otherwise as [`Kernel::root_dataset`].
@@ -103,27 +121,40 @@ impl Kernel {
         self.ask(BOOKMARKS, name, deadline)
     }
 
-    /// Counts the objects of a dataset, up to `most`. The number is the `cookie` of the reply. Otherwise as
-    /// [`Kernel::root_dataset`].
+    /// Counts the objects of a dataset, up to `most`. The number is the `cookie` of the reply.
+    /// Otherwise as [`Kernel::root_dataset`].
     ///
     /// # Errors
     /// As [`Kernel::pool_stats`].
     pub fn objects(&mut self, name: &str, most: u64, deadline: Duration) -> Result<Reply, Failure> {
-        self.exchange(&[&[OBJECTS], &most.to_le_bytes()[..], name.as_bytes()].concat(), name, deadline)
+        self.exchange(
+            &[&[OBJECTS], &most.to_le_bytes()[..], name.as_bytes()].concat(),
+            name,
+            deadline,
+        )
     }
 
     fn ask(&mut self, call: u8, pool: &str, deadline: Duration) -> Result<Reply, Failure> {
         self.exchange(&[&[call], pool.as_bytes()].concat(), pool, deadline)
     }
 
-    fn exchange(&mut self, question: &[u8], pool: &str, deadline: Duration) -> Result<Reply, Failure> {
+    fn exchange(
+        &mut self,
+        question: &[u8],
+        pool: &str,
+        deadline: Duration,
+    ) -> Result<Reply, Failure> {
         let bytes = self.child.ask(question, deadline)?;
-        let answer = Answer::unpacked(bytes)
-            .map_err(|error| Failure::new(FailureKind::Malformed, "ask for", pool).because(error))?;
+        let answer = Answer::unpacked(bytes).map_err(|error| {
+            Failure::new(FailureKind::Malformed, "ask for", pool).because(error)
+        })?;
         match answer {
             Answer::Kernel(reply) => Ok(reply),
             Answer::Unasked { kind, why } => {
-                let kind = FailureKind::ALL.get(usize::from(kind)).copied().unwrap_or(FailureKind::Lost);
+                let kind = FailureKind::ALL
+                    .get(usize::from(kind))
+                    .copied()
+                    .unwrap_or(FailureKind::Lost);
                 Err(Failure::new(kind, "ask for", pool).because(why))
             }
         }
@@ -149,25 +180,29 @@ pub fn refusal(pool: &str, errno: i32) -> Failure {
     Failure::new(kind, "ask for", pool).because(error)
 }
 
-/// The main loop of the child process: answers questions until the exporter has ended. The lock file `lock` keeps another child
-/// from asking while this one hangs in the kernel.
+/// The main loop of the child process: answers questions until the exporter has ended. The lock
+/// file `lock` keeps another child from asking while this one hangs in the kernel.
 ///
 /// # Errors
 /// As [`child::serve`].
 pub fn serve(root: &Path, lock: Option<&Path>) -> Result<(), Failure> {
     let answerer = Answerer::new(root);
-    child::serve(lock, |question, buffer| answerer.answer(question, buffer).packed())
+    child::serve(lock, |question, buffer| {
+        answerer.answer(question, buffer).packed()
+    })
 }
 
-/// Answers questions from the device `dev/zfs` below a root folder. It is opened for each question, because the kernel module
-/// cannot be unloaded while a process has it open.
+/// Answers questions from the device `dev/zfs` below a root folder. It is opened for each question,
+/// because the kernel module cannot be unloaded while a process has it open.
 struct Answerer {
     path: PathBuf,
 }
 
 impl Answerer {
     fn new(root: &Path) -> Self {
-        Answerer { path: root.join("dev/zfs") }
+        Answerer {
+            path: root.join("dev/zfs"),
+        }
     }
 
     /// Answers a question. The memory of `buffer` is reused for the reply.
@@ -194,18 +229,29 @@ fn parse(question: &[u8]) -> Result<(Call, &str), Failure> {
         [OBJECTS, rest @ ..] if let Some((most, name)) = rest.split_first_chunk() => {
             (Call::Objects(u64::from_le_bytes(*most)), name)
         }
-        [list @ (DATASETS | SNAPSHOTS), rest @ ..] if let Some((cookie, name)) = rest.split_first_chunk() => {
+        [list @ (DATASETS | SNAPSHOTS), rest @ ..]
+            if let Some((cookie, name)) = rest.split_first_chunk() =>
+        {
             let cookie = u64::from_le_bytes(*cookie);
-            (if *list == DATASETS { Call::Datasets(cookie) } else { Call::Snapshots(cookie) }, name)
+            (
+                if *list == DATASETS {
+                    Call::Datasets(cookie)
+                } else {
+                    Call::Snapshots(cookie)
+                },
+                name,
+            )
         }
         _ => return Err(Failure::new(FailureKind::Malformed, "read", "the question")),
     };
-    let pool = std::str::from_utf8(pool)
-        .map_err(|error| Failure::new(FailureKind::Malformed, "read", "the name of a pool").because(error))?;
+    let pool = std::str::from_utf8(pool).map_err(|error| {
+        Failure::new(FailureKind::Malformed, "read", "the name of a pool").because(error)
+    })?;
     Ok((call, pool))
 }
 
-/// The main function of a child process that [`Kernel`] asks. It gets the arguments that [`child::arguments`] made.
+/// The main function of a child process that [`Kernel`] asks. It gets the arguments that
+/// [`child::arguments`] made.
 ///
 /// # Errors
 /// As [`serve`].
@@ -219,16 +265,23 @@ fn open(path: &Path) -> io::Result<File> {
     OpenOptions::new().read(true).open(path)
 }
 
-#[expect(clippy::needless_pass_by_value, reason = "the error side of `map_or_else`")]
+#[expect(
+    clippy::needless_pass_by_value,
+    reason = "the error side of `map_or_else`"
+)]
 fn unasked(failure: Failure) -> Answer {
     let kind = u8::try_from(failure.kind as usize).unwrap_or(u8::MAX);
-    Answer::Unasked { kind, why: chain(&failure) }
+    Answer::Unasked {
+        kind,
+        why: chain(&failure),
+    }
 }
 
 /// The largest buffer of the real call, and one line.
 const LIMIT: usize = 16 * 1024 * 1024 + 64;
 
-/// The recorded reply for a pool, a dataset or a snapshot. A name that leads out of the folder is refused. A list has one page.
+/// The recorded reply for a pool, a dataset or a snapshot. A name that leads out of the folder is
+/// refused. A list has one page.
 pub(super) fn reply(folder: &Path, call: Call, pool: &str) -> Result<Reply, Failure> {
     let ending = match call {
         Call::PoolStats => "pool_stats",
@@ -240,9 +293,14 @@ pub(super) fn reply(folder: &Path, call: Call, pool: &str) -> Result<Reply, Fail
     };
     let path = folder.join(format!("{pool}.{ending}"));
     if pool.split('/').any(|part| matches!(part, "" | "." | "..")) {
-        return Err(Failure::new(FailureKind::Refused, "read", path.display().to_string()));
+        return Err(Failure::new(
+            FailureKind::Refused,
+            "read",
+            path.display().to_string(),
+        ));
     }
     let bytes = bounded::read(&path, LIMIT)?;
-    Reply::from_recording(&bytes)
-        .map_err(|error| Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error))
+    Reply::from_recording(&bytes).map_err(|error| {
+        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
+    })
 }

@@ -1,4 +1,5 @@
-//! Reads all datasets of a pool, one question at a time, so that the reader can pause between any two.
+//! Reads all datasets of a pool, one question at a time, so that the reader can pause between any
+//! two.
 
 use gjallarhorn_service::failure::{Failure, FailureKind};
 use nix::errno::Errno;
@@ -32,7 +33,11 @@ impl Walk {
     /// Begins at the root dataset of `pool`.
     #[must_use]
     pub fn new(pool: &str) -> Walk {
-        Walk { pool: pool.to_owned(), open: vec![Question::Properties(pool.to_owned())], count: 1 }
+        Walk {
+            pool: pool.to_owned(),
+            open: vec![Question::Properties(pool.to_owned())],
+            count: 1,
+        }
     }
 
     /// Whether every dataset was read.
@@ -41,12 +46,13 @@ impl Walk {
         self.open.is_empty()
     }
 
-    /// Asks one question, and returns a dataset if that was the answer. A dataset comes after its parent. One that `is_wanted` refuses
-    /// is not read, and nothing below it. One that was destroyed meanwhile is left out.
+    /// Asks one question, and returns a dataset if that was the answer. A dataset comes after its
+    /// parent. One that `is_wanted` refuses is not read, and nothing below it. One that was
+    /// destroyed meanwhile is left out.
     ///
     /// # Errors
-    /// Those of `kernel`; `absent` if the pool has no root dataset; `oversized` for more than [`MOST_DATASETS`]. The walk is incomplete
-    /// then, and must not be continued.
+    /// Those of `kernel`; `absent` if the pool has no root dataset; `oversized` for more than
+    /// [`MOST_DATASETS`]. The walk is incomplete then, and must not be continued.
     pub fn step(
         &mut self,
         kernel: &mut dyn Ask,
@@ -54,12 +60,18 @@ impl Walk {
     ) -> Result<Option<(String, Properties)>, Failure> {
         match self.open.pop() {
             Some(Question::Properties(name)) if is_wanted(&name) => self.properties(kernel, name),
-            Some(Question::Page(name, cookie)) => self.page(kernel, name, cookie, is_wanted).map(|()| None),
+            Some(Question::Page(name, cookie)) => {
+                self.page(kernel, name, cookie, is_wanted).map(|()| None)
+            }
             _ => Ok(None),
         }
     }
 
-    fn properties(&mut self, kernel: &mut dyn Ask, name: String) -> Result<Option<(String, Properties)>, Failure> {
+    fn properties(
+        &mut self,
+        kernel: &mut dyn Ask,
+        name: String,
+    ) -> Result<Option<(String, Properties)>, Failure> {
         match kernel.properties(&name)? {
             Some(properties) => {
                 if properties.used_by_children != Some(0) {
@@ -80,11 +92,18 @@ impl Walk {
         is_wanted: impl Fn(&str) -> bool,
     ) -> Result<(), Failure> {
         let reply = kernel.page(List::Datasets, &parent, cookie)?;
-        let entries = listing::entries(&reply.packed)
-            .map_err(|error| Failure::new(FailureKind::Malformed, "list", &parent).because(error))?;
-        let names = entries.iter().map(|entry| format!("{parent}/{}", entry.name));
+        let entries = listing::entries(&reply.packed).map_err(|error| {
+            Failure::new(FailureKind::Malformed, "list", &parent).because(error)
+        })?;
+        let names = entries
+            .iter()
+            .map(|entry| format!("{parent}/{}", entry.name));
         let before = self.open.len();
-        self.open.extend(names.filter(|name| is_wanted(name)).map(Question::Properties));
+        self.open.extend(
+            names
+                .filter(|name| is_wanted(name))
+                .map(Question::Properties),
+        );
         self.count += self.open.len() - before;
         match reply.errno {
             0 => {
@@ -95,7 +114,8 @@ impl Walk {
             errno => return Err(refusal(&parent, errno)),
         }
         if self.count > MOST_DATASETS {
-            let why = format!("it has more than {MOST_DATASETS} datasets; leave some out with `exclude`");
+            let why =
+                format!("it has more than {MOST_DATASETS} datasets; leave some out with `exclude`");
             return Err(Failure::new(FailureKind::Oversized, "list", &self.pool).because(why));
         }
         Ok(())

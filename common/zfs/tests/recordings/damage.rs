@@ -14,8 +14,17 @@ fn evaluate_all(packed: &[u8]) {
         let _ = evaluate(&pool, Surroundings::default()).healthy();
         let _ = (redundancy::of_pool(&pool), redundancy::damaged(&pool).len());
         let _ = (pool.fragmentation(), pool.expandable());
-        let names = || pool.tops().iter().flat_map(|top| top.walk()).map(|one| &one.name);
-        assert_eq!(names().collect::<HashSet<_>>().len(), names().count(), "a name was given twice");
+        let names = || {
+            pool.tops()
+                .iter()
+                .flat_map(|top| top.walk())
+                .map(|one| &one.name)
+        };
+        assert_eq!(
+            names().collect::<HashSet<_>>().len(),
+            names().count(),
+            "a name was given twice"
+        );
     }
 }
 
@@ -56,10 +65,16 @@ proptest! {
     }
 }
 
-/// Flips every bit at the beginning of a reply, where its structure is. Most of the rest are extended statistics.
+/// Flips every bit at the beginning of a reply, where its structure is. Most of the rest are
+/// extended statistics.
 #[test]
 fn every_bit_of_the_first_kilobyte_flipped() {
-    let packed = &recorded().iter().min_by_key(|one| one.reply.packed.len()).unwrap().reply.packed;
+    let packed = &recorded()
+        .iter()
+        .min_by_key(|one| one.reply.packed.len())
+        .unwrap()
+        .reply
+        .packed;
     for at in 0..packed.len().min(1024) {
         for bit in 0..8 {
             let mut packed = packed.clone();

@@ -10,12 +10,20 @@ use super::{fixtures, names};
 
 fn pools_of(version: &str, state: &str) -> Vec<PoolFiles> {
     let machine = Machine::new(&fixtures().join(version).join(state));
-    let pools = machine.pools().unwrap_or_else(|error| panic!("{version}/{state}: {error}"));
-    pools.iter().map(|pool| machine.pool(pool, Timestamp::default())).collect()
+    let pools = machine
+        .pools()
+        .unwrap_or_else(|error| panic!("{version}/{state}: {error}"));
+    pools
+        .iter()
+        .map(|pool| machine.pool(pool, Timestamp::default()))
+        .collect()
 }
 
 fn only(state: &str, pool: &str) -> PoolFiles {
-    pools_of("2.3.9", state).into_iter().find(|files| files.name == pool).unwrap()
+    pools_of("2.3.9", state)
+        .into_iter()
+        .find(|files| files.name == pool)
+        .unwrap()
 }
 
 #[test]
@@ -26,9 +34,13 @@ fn every_file_of_every_recording_is_parsed() {
             assert!(!pools.is_empty(), "{version}/{state}");
             for files in pools {
                 let place = format!("{version}/{state}/{}", files.name);
-                let word = files.state.unwrap_or_else(|error| panic!("{place}: {error}"));
+                let word = files
+                    .state
+                    .unwrap_or_else(|error| panic!("{place}: {error}"));
                 assert_eq!(word.unknown, None, "{place}");
-                files.syncing.unwrap_or_else(|error| panic!("{place}: {error}"));
+                files
+                    .syncing
+                    .unwrap_or_else(|error| panic!("{place}: {error}"));
             }
         }
     }
@@ -49,7 +61,10 @@ fn a_hung_pool_is_recognised_by_its_transaction_group() {
     let hung = only("hung", "slow");
     assert_eq!(hung.state.unwrap().state, PoolState::Online);
     let stuck = hung.syncing.unwrap().unwrap();
-    assert!(stuck > Duration::from_secs(60) && stuck < Duration::from_secs(300), "{stuck:?}");
+    assert!(
+        stuck > Duration::from_secs(60) && stuck < Duration::from_secs(300),
+        "{stuck:?}"
+    );
     let healthy = only("healthy", "tank").syncing.unwrap().unwrap();
     assert!(healthy < Duration::from_secs(10), "{healthy:?}");
 }

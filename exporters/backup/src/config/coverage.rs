@@ -10,7 +10,8 @@ use crate::source::target::Names;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
-    /// Whether PersistentVolumeClaims are listed. Without it: if a target reads a cluster, or `kubeconfig` is set.
+    /// Whether PersistentVolumeClaims are listed. Without it: if a target reads a cluster, or
+    /// `kubeconfig` is set.
     pub(crate) claims: Option<bool>,
     /// Whether ZFS datasets are listed. Without it: if the machine has ZFS.
     pub(crate) datasets: Option<bool>,

@@ -42,7 +42,11 @@ impl<'a> Data<'a> {
     }
 
     pub(super) fn kind(&self) -> DataType {
-        if self.claim.is_some() { DataType::Claim } else { DataType::Dataset }
+        if self.claim.is_some() {
+            DataType::Claim
+        } else {
+            DataType::Dataset
+        }
     }
 
     /// Its own dataset.
@@ -52,17 +56,29 @@ impl<'a> Data<'a> {
 
     pub(super) fn is_scratch(&self) -> bool {
         self.claim.is_some_and(|claim| claim.is_scratch)
-            || self.dataset.is_some_and(|dataset| dataset.usage == Usage::Scratch)
+            || self
+                .dataset
+                .is_some_and(|dataset| dataset.usage == Usage::Scratch)
     }
 }
 
 impl<'a> Originals<'a> {
     /// Every claim, and every other dataset with data.
     pub(super) fn data(self) -> Vec<Data<'a>> {
-        let mut all: Vec<Data<'a>> = self.claims.unwrap_or_default().iter().map(|claim| self.of_claim(claim)).collect();
-        let claimed: std::collections::BTreeSet<String> =
-            all.iter().filter_map(|data| Some(data.whole()?.name.clone())).collect();
-        let datasets = self.datasets.iter().filter(|dataset| dataset.has_data && !claimed.contains(&dataset.name));
+        let mut all: Vec<Data<'a>> = self
+            .claims
+            .unwrap_or_default()
+            .iter()
+            .map(|claim| self.of_claim(claim))
+            .collect();
+        let claimed: std::collections::BTreeSet<String> = all
+            .iter()
+            .filter_map(|data| Some(data.whole()?.name.clone()))
+            .collect();
+        let datasets = self
+            .datasets
+            .iter()
+            .filter(|dataset| dataset.has_data && !claimed.contains(&dataset.name));
         all.extend(datasets.map(|dataset| Data {
             name: &dataset.name,
             created: dataset.created,
@@ -82,12 +98,16 @@ impl<'a> Originals<'a> {
     /// The mount point of the file system that a path of this machine is on, and its dataset.
     pub(super) fn holder(self, path: &str) -> Option<(&'a str, Option<&'a Dataset>)> {
         // The list of mounts lacks what the sandbox of the exporter hides.
-        let datasets =
-            self.datasets.iter().filter_map(|dataset| Some((dataset.mount_point.as_deref()?, Some(dataset))));
+        let datasets = self
+            .datasets
+            .iter()
+            .filter_map(|dataset| Some((dataset.mount_point.as_deref()?, Some(dataset))));
         let mount = self.mount(path).map(|mount| {
             (
                 mount.point.as_str(),
-                self.datasets.iter().find(|dataset| mount.kind == "zfs" && dataset.name == mount.source),
+                self.datasets
+                    .iter()
+                    .find(|dataset| mount.kind == "zfs" && dataset.name == mount.source),
             )
         });
         mount
@@ -103,20 +123,35 @@ impl<'a> Originals<'a> {
     fn of_claim(self, claim: &'a Claim) -> Data<'a> {
         let host = claim.node.as_deref();
         let (disks, path) = match &claim.volume {
-            Volume::HostPath(path) | Volume::Local(path) => (Disks::of_node(host), Some(path.as_str())),
+            Volume::HostPath(path) | Volume::Local(path) => {
+                (Disks::of_node(host), Some(path.as_str()))
+            }
             Volume::Nfs { server, path } => {
                 let known = self.places.servers.get(server).cloned();
-                (known.unwrap_or_else(|| Disks::of_server(server, Naming::Unresolved)), Some(path.as_str()))
+                (
+                    known.unwrap_or_else(|| Disks::of_server(server, Naming::Unresolved)),
+                    Some(path.as_str()),
+                )
             }
             Volume::Dataset(_) | Volume::Other => (Disks::of_node(host), None),
         };
-        let folder =
-            path.filter(|_| self.is_here(disks.host.as_deref())).and_then(|path| self.places.folders.get(path));
+        let folder = path
+            .filter(|_| self.is_here(disks.host.as_deref()))
+            .and_then(|path| self.places.folders.get(path));
         let (name, created) = (&claim.name, claim.created);
-        let data = Data { name, created, claim: Some(claim), dataset: None, is_whole: false, path, disks };
+        let data = Data {
+            name,
+            created,
+            claim: Some(claim),
+            dataset: None,
+            is_whole: false,
+            path,
+            disks,
+        };
         match (&claim.volume, folder) {
             (Volume::Dataset(name), _) => {
-                // Its name has the id of the claim, so it is the same one whatever the node is called.
+                // Its name has the id of the claim, so it is the same one whatever the node is
+                // called.
                 let dataset = self.datasets.iter().find(|dataset| dataset.name == *name);
                 let disks = Disks::of_dataset(dataset.map_or(host, |_| Some(self.host)), name);
                 Data {
@@ -130,9 +165,17 @@ impl<'a> Originals<'a> {
             (_, Some((path, disks))) => match self.holder(path) {
                 Some((point, Some(dataset))) => {
                     let disks = Disks::of_dataset(Some(self.host), &dataset.name);
-                    Data { dataset: Some(dataset), is_whole: is_within(point, path), disks, ..data }
+                    Data {
+                        dataset: Some(dataset),
+                        is_whole: is_within(point, path),
+                        disks,
+                        ..data
+                    }
                 }
-                _ => Data { disks: disks.clone(), ..data },
+                _ => Data {
+                    disks: disks.clone(),
+                    ..data
+                },
             },
             _ => data,
         }

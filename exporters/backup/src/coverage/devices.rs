@@ -30,14 +30,27 @@ impl Device {
     pub(super) fn of(mount: &Mount, root: &Root) -> Option<Device> {
         let name = mount.source.strip_prefix("/dev/")?;
         let mut device = Device::default();
-        device.parts.extend(name.strip_prefix("mapper/").and_then(volume_group));
+        device
+            .parts
+            .extend(name.strip_prefix("mapper/").and_then(volume_group));
         // The kernel calls the device that it has mounted itself `/dev/root`.
         let by_number = || {
             let number = root.place(Path::new("")).metadata().ok()?.dev();
-            root.end_of(&format!("sys/dev/block/{}:{}", major(number), minor(number))).ok()
+            root.end_of(&format!(
+                "sys/dev/block/{}:{}",
+                major(number),
+                minor(number)
+            ))
+            .ok()
         };
-        let end = if name == "root" { by_number() } else { root.end_of(&format!("dev/{name}")).ok() };
-        let end = end.as_deref().and_then(|end| end.strip_prefix("/dev/").or_else(|| end.rsplit('/').next()));
+        let end = if name == "root" {
+            by_number()
+        } else {
+            root.end_of(&format!("dev/{name}")).ok()
+        };
+        let end = end
+            .as_deref()
+            .and_then(|end| end.strip_prefix("/dev/").or_else(|| end.rsplit('/').next()));
         device.add(end.unwrap_or(name), root, LAYERS)?;
         Some(device)
     }
@@ -45,7 +58,9 @@ impl Device {
     fn add(&mut self, name: &str, root: &Root, layers: usize) -> Option<()> {
         let is_one_of = |kinds: &[&str]| kinds.iter().any(|kind| name.starts_with(kind));
         let drive = without_partition(name);
-        let below = root.list(&format!("{BLOCKS}/{drive}/slaves")).unwrap_or_default();
+        let below = root
+            .list(&format!("{BLOCKS}/{drive}/slaves"))
+            .unwrap_or_default();
         if is_one_of(&VIRTUAL) {
             return None;
         }
@@ -53,11 +68,15 @@ impl Device {
         self.parts.insert(drive.to_owned());
         // A name such as `disk-1` looks like that of a logical volume.
         if layers == LAYERS
-            && root.text(&format!("{BLOCKS}/{drive}/dm/uuid"), 256).is_ok_and(|id| !id.starts_with("LVM-"))
+            && root
+                .text(&format!("{BLOCKS}/{drive}/dm/uuid"), 256)
+                .is_ok_and(|id| !id.starts_with("LVM-"))
         {
             self.parts.retain(|part| part == drive);
         }
-        below.iter().try_for_each(|name| self.add(name, root, layers.checked_sub(1)?))
+        below
+            .iter()
+            .try_for_each(|name| self.add(name, root, layers.checked_sub(1)?))
     }
 }
 
@@ -73,7 +92,12 @@ fn without_partition(device: &str) -> &str {
     let without_number = device.trim_end_matches(|letter: char| letter.is_ascii_digit());
     match without_number.strip_suffix('p') {
         Some(disk) if disk.ends_with(|letter: char| letter.is_ascii_digit()) => disk,
-        _ if ["sd", "vd", "xvd"].iter().any(|disk| device.starts_with(disk)) => without_number,
+        _ if ["sd", "vd", "xvd"]
+            .iter()
+            .any(|disk| device.starts_with(disk)) =>
+        {
+            without_number
+        }
         _ => device,
     }
 }

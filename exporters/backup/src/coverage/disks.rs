@@ -56,22 +56,33 @@ pub(crate) enum Store {
 impl Disks {
     /// Some of this machine or of a node.
     pub(super) fn of_node(host: Option<&str>) -> Disks {
-        Disks { host: host.map(short), ..Disks::default() }
+        Disks {
+            host: host.map(short),
+            ..Disks::default()
+        }
     }
 
     /// Some of a file server.
     pub(super) fn of_server(server: &str, naming: Naming) -> Disks {
-        Disks { naming, ..Disks::of_node(Some(server)) }
+        Disks {
+            naming,
+            ..Disks::of_node(Some(server))
+        }
     }
 
     /// Those of a dataset.
     pub(super) fn of_dataset(host: Option<&str>, dataset: &str) -> Disks {
-        Disks { pool: dataset.split('/').next().map(str::to_owned), ..Disks::of_node(host) }
+        Disks {
+            pool: dataset.split('/').next().map(str::to_owned),
+            ..Disks::of_node(host)
+        }
     }
 
     /// Where a copy on `other` is, for data on these. `here` is this machine.
     pub(super) fn compare(&self, other: &Disks, here: &str) -> Location {
-        let Some((own, others)) = self.host.as_ref().zip(other.host.as_ref()) else { return Location::Unknown };
+        let Some((own, others)) = self.host.as_ref().zip(other.host.as_ref()) else {
+            return Location::Unknown;
+        };
         match (self.naming, other.naming) {
             _ if own == others => self.compare_on_one_host(other),
             (Naming::Node, Naming::Node) => Location::OtherPool,
@@ -102,7 +113,10 @@ impl Store {
             [name] => client.map(|namespace| (name, namespace)),
             _ => None,
         };
-        Store::Server { service: service.map(|(name, namespace)| (name.to_owned(), namespace.to_owned())), is_here }
+        Store::Server {
+            service: service.map(|(name, namespace)| (name.to_owned(), namespace.to_owned())),
+            is_here,
+        }
     }
 }
 
@@ -118,5 +132,8 @@ pub(super) fn is_within(path: &str, above: &str) -> bool {
 
 /// The file system that a path is on. Of two at one place, the later hides the earlier.
 pub(super) fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
-    mounts.iter().filter(|mount| is_within(path, &mount.point)).max_by_key(|mount| mount.point.len())
+    mounts
+        .iter()
+        .filter(|mount| is_within(path, &mount.point))
+        .max_by_key(|mount| mount.point.len())
 }

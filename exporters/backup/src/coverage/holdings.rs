@@ -77,7 +77,10 @@ pub(crate) struct Found {
 impl Found {
     /// The same for a source that says where its backups are.
     pub(crate) fn stored_in(self, store: Option<Store>) -> Found {
-        Found { store: store.or(self.store), ..self }
+        Found {
+            store: store.or(self.store),
+            ..self
+        }
     }
 }
 
@@ -88,7 +91,10 @@ impl Holder {
             location: target.source.location(),
             covers: target.covers.clone(),
             replica: target.source.replica().map(str::to_owned),
-            store: target.is_offsite.then_some(Store::Offsite).or_else(|| target.pool.clone().map(Store::Pool)),
+            store: target
+                .is_offsite
+                .then_some(Store::Offsite)
+                .or_else(|| target.pool.clone().map(Store::Pool)),
             usual_since: target.usual_since,
             read: None,
         }
@@ -104,7 +110,10 @@ impl Holder {
     pub(super) fn store(&self, storage: &Storage, machine: &Machine) -> Store {
         let known = machine.store(storage, self.location.strip_prefix("namespace "));
         match self.store.clone() {
-            Some(told) => Store::Told { told: Box::new(told), known: Box::new(known) },
+            Some(told) => Store::Told {
+                told: Box::new(told),
+                known: Box::new(known),
+            },
             None => known,
         }
     }
@@ -124,7 +133,10 @@ impl Holder {
     pub(super) fn find(&self, reading: &mut Reading, machine: &Machine) -> Found {
         let mut known: Vec<(Storage, Store)> = Vec::new();
         let mut store = |storage: Storage| {
-            let found = known.iter().find(|(one, _)| *one == storage).map(|(_, store)| store.clone());
+            let found = known
+                .iter()
+                .find(|(one, _)| *one == storage)
+                .map(|(_, store)| store.clone());
             found.unwrap_or_else(|| {
                 let store = self.store(&storage, machine);
                 known.push((storage, store.clone()));
@@ -134,28 +146,47 @@ impl Holder {
         let mut found = Found::default();
         for (name, item) in &mut reading.items {
             for content in std::mem::take(&mut item.contents) {
-                let (time, is_current, store) = (content.time.as_second(), content.is_current, store(content.storage));
+                let (time, is_current, store) = (
+                    content.time.as_second(),
+                    content.is_current,
+                    store(content.storage),
+                );
                 found.contents.push((
                     name.clone(),
                     content.held,
-                    Version { time, deadline: 0, is_scheduled: false, is_current, store, volume: None },
+                    Version {
+                        time,
+                        deadline: 0,
+                        is_scheduled: false,
+                        is_current,
+                        store,
+                        volume: None,
+                    },
                 ));
             }
         }
-        found.folder = self.location.starts_with('/').then(|| machine.folder(&self.location).0);
-        found.store =
-            Some(found.contents.first().map_or_else(|| store(self.storage()), |(_, _, version)| version.store.clone()));
+        found.folder = self
+            .location
+            .starts_with('/')
+            .then(|| machine.folder(&self.location).0);
+        found.store = Some(found.contents.first().map_or_else(
+            || store(self.storage()),
+            |(_, _, version)| version.store.clone(),
+        ));
         found
     }
 
-    /// What was found, with the times of the backups that count as good. One without a schedule is overdue after `lasts`.
+    /// What was found, with the times of the backups that count as good. One without a schedule is
+    /// overdue after `lasts`.
     pub(super) fn holdings(&self, found: Found, state: &TargetState, lasts: Duration) -> Holdings {
         let judged = |(item, held, version): (String, Held, Version)| {
             let record = state.records.get(&item)?;
             let volume = match &held {
-                Held::Claim { name, uid } => {
-                    state.volumes.named(name).iter().find(|copy| copy.item == item && copy.uid == *uid)
-                }
+                Held::Claim { name, uid } => state
+                    .volumes
+                    .named(name)
+                    .iter()
+                    .find(|copy| copy.item == item && copy.uid == *uid),
                 _ => None,
             };
             let (time, deadline) = match volume.and_then(|copy| copy.deadline) {
@@ -166,13 +197,33 @@ impl Holder {
                 None => (version.time.min(record.last_success?), record.deadline),
             };
             let is_scheduled = record.is_expected() && record.ended.is_none();
-            let deadline = if is_scheduled { deadline } else { time.saturating_add_unsigned(lasts.as_secs()) };
-            Some((held, Version { time, deadline, is_scheduled, volume: volume.cloned().map(Box::new), ..version }))
+            let deadline = if is_scheduled {
+                deadline
+            } else {
+                time.saturating_add_unsigned(lasts.as_secs())
+            };
+            Some((
+                held,
+                Version {
+                    time,
+                    deadline,
+                    is_scheduled,
+                    volume: volume.cloned().map(Box::new),
+                    ..version
+                },
+            ))
         };
-        let parts = state.watched().flat_map(|(_, record)| record.parts.states());
-        let with_dumps = parts.filter_map(|(name, ..)| Some(name.split_once(':')?.0.to_owned())).collect();
+        let parts = state
+            .watched()
+            .flat_map(|(_, record)| record.parts.states());
+        let with_dumps = parts
+            .filter_map(|(name, ..)| Some(name.split_once(':')?.0.to_owned()))
+            .collect();
         let store = found.store.unwrap_or(Store::On(Disks::default()));
-        let newest = state.watched().filter_map(|(_, record)| record.last_success_start).max();
+        let newest = state
+            .watched()
+            .filter_map(|(_, record)| record.last_success_start)
+            .max();
         Holdings {
             newest,
             read_back: state.read_back.clone(),
@@ -186,15 +237,32 @@ impl Holder {
     }
 }
 
-/// The oldest of the newest good backups of all items: nothing says which of them holds what `covers` names.
+/// The oldest of the newest good backups of all items: nothing says which of them holds what
+/// `covers` names.
 fn oldest(state: &TargetState, store: Store) -> Option<Version> {
-    let records: Vec<&Record> =
-        state.watched().map(|(_, record)| record).filter(|record| record.is_expected()).collect();
-    let time = records.iter().map(|record| record.last_success_start).min()??;
+    let records: Vec<&Record> = state
+        .watched()
+        .map(|(_, record)| record)
+        .filter(|record| record.is_expected())
+        .collect();
+    let time = records
+        .iter()
+        .map(|record| record.last_success_start)
+        .min()??;
     let deadline = records.iter().map(|record| record.deadline).min()?;
     // The part that is missing may be the one that holds it.
     let parts = records.iter().flat_map(|record| record.parts.states());
-    let lacking = parts.filter(|(_, _, state)| *state != PartState::Present).map(|(_, part, _)| part.last).min();
+    let lacking = parts
+        .filter(|(_, _, state)| *state != PartState::Present)
+        .map(|(_, part, _)| part.last)
+        .min();
     let (time, deadline) = lacking.map_or((time, deadline), |last| (time.min(last), last));
-    Some(Version { time, deadline, is_scheduled: true, is_current: true, store, volume: None })
+    Some(Version {
+        time,
+        deadline,
+        is_scheduled: true,
+        is_current: true,
+        store,
+        volume: None,
+    })
 }

@@ -32,21 +32,44 @@ pub(super) struct Lookup<'a> {
 
 impl Lookup<'_> {
     pub(super) fn places(self, claims: &[Claim], mounts: &[Mount]) -> Places {
-        let server =
-            |claim: &Claim| if let Volume::Nfs { server, .. } = &claim.volume { Some(server.clone()) } else { None };
-        let servers = claims.iter().filter_map(server).collect::<BTreeSet<_>>().into_iter().take(MOST_SERVERS);
-        let servers: BTreeMap<_, _> = servers.map(|server| (server.clone(), self.server(&server))).collect();
+        let server = |claim: &Claim| {
+            if let Volume::Nfs { server, .. } = &claim.volume {
+                Some(server.clone())
+            } else {
+                None
+            }
+        };
+        let servers = claims
+            .iter()
+            .filter_map(server)
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .take(MOST_SERVERS);
+        let servers: BTreeMap<_, _> = servers
+            .map(|server| (server.clone(), self.server(&server)))
+            .collect();
         let (mut folders, mut known) = (BTreeMap::new(), BTreeMap::new());
         for claim in claims {
             let (host, path) = match &claim.volume {
-                Volume::HostPath(path) | Volume::Local(path) => (claim.node.as_deref().map(short), path),
-                Volume::Nfs { server, path } => (servers.get(server).and_then(|disks| disks.host.clone()), path),
+                Volume::HostPath(path) | Volume::Local(path) => {
+                    (claim.node.as_deref().map(short), path)
+                }
+                Volume::Nfs { server, path } => (
+                    servers.get(server).and_then(|disks| disks.host.clone()),
+                    path,
+                ),
                 Volume::Dataset(_) | Volume::Other => continue,
             };
             if host == Some(short(self.host)) {
-                let real = self.root.end_of(path.trim_start_matches('/')).unwrap_or_else(|_| path.clone());
+                let real = self
+                    .root
+                    .end_of(path.trim_start_matches('/'))
+                    .unwrap_or_else(|_| path.clone());
                 let mount = mount_of(mounts, &real);
-                let disks = known.entry(mount.map(|mount| &mount.point)).or_insert_with(|| self.disks(mount)).clone();
+                let disks = known
+                    .entry(mount.map(|mount| &mount.point))
+                    .or_insert_with(|| self.disks(mount))
+                    .clone();
                 folders.insert(path.clone(), (real, disks));
             }
         }
@@ -56,17 +79,32 @@ impl Lookup<'_> {
     /// The disks of a file system.
     pub(super) fn disks(self, mount: Option<&Mount>) -> Disks {
         let here = Disks::of_node(Some(self.host));
-        let Some(mount @ Mount { kind, source, .. }) = mount else { return here };
-        let server = source.strip_prefix("//").and_then(|share| share.split('/').next());
+        let Some(mount @ Mount { kind, source, .. }) = mount else {
+            return here;
+        };
+        let server = source
+            .strip_prefix("//")
+            .and_then(|share| share.split('/').next());
         // The source of mergerfs is a list of folders with `:` between them.
-        let server =
-            server.or_else(|| source.rsplit_once(":/").map(|(server, _)| server).filter(|name| !name.contains('/')));
+        let server = server.or_else(|| {
+            source
+                .rsplit_once(":/")
+                .map(|(server, _)| server)
+                .filter(|name| !name.contains('/'))
+        });
         match server.map(|server| self.server(server.rsplit('@').next().unwrap_or(server))) {
             _ if kind == "zfs" => Disks::of_dataset(Some(self.host), source),
-            // It is mounted, so its name is known to a resolver that a static program lacks, such as that of mDNS.
-            Some(disks) if disks.naming == Naming::Unresolved => Disks { naming: Naming::NotHere, ..disks },
+            // It is mounted, so its name is known to a resolver that a static program lacks, such
+            // as that of mDNS.
+            Some(disks) if disks.naming == Naming::Unresolved => Disks {
+                naming: Naming::NotHere,
+                ..disks
+            },
             Some(disks) => disks,
-            None => Disks { device: Device::of(mount, self.root), ..here },
+            None => Disks {
+                device: Device::of(mount, self.root),
+                ..here
+            },
         }
     }
 
@@ -76,11 +114,22 @@ impl Lookup<'_> {
             return Disks::of_node(Some(self.host));
         }
         let is_service = server.split('.').nth(2) == Some("svc");
-        let addresses = if is_service { Vec::new() } else { self.addresses(server) };
+        let addresses = if is_service {
+            Vec::new()
+        } else {
+            self.addresses(server)
+        };
         match &addresses[..] {
             // Only an address of this machine can be bound. Nothing is sent.
-            _ if addresses.iter().any(|one| UdpSocket::bind((*one, 0)).is_ok()) => Disks::of_node(Some(self.host)),
-            _ if is_service || addresses.iter().any(is_of_service) => Disks::of_server(server, Naming::Service),
+            _ if addresses
+                .iter()
+                .any(|one| UdpSocket::bind((*one, 0)).is_ok()) =>
+            {
+                Disks::of_node(Some(self.host))
+            }
+            _ if is_service || addresses.iter().any(is_of_service) => {
+                Disks::of_server(server, Naming::Service)
+            }
             [] => Disks::of_server(server, Naming::Unresolved),
             _ => Disks::of_server(server, Naming::NotHere),
         }
@@ -91,14 +140,27 @@ impl Lookup<'_> {
             return vec![address];
         }
         if self.root.is_own() {
-            return gjallarhorn_client::addresses(name, 0).into_iter().flatten().map(|found| found.ip()).collect();
+            return gjallarhorn_client::addresses(name, 0)
+                .into_iter()
+                .flatten()
+                .map(|found| found.ip())
+                .collect();
         }
         // The resolver of this process is not that of the machine below another root.
         let of_line = |line: &str| {
             let mut words = line.split('#').next()?.split_whitespace();
-            words.next()?.parse().ok().filter(|_| words.any(|word| word.eq_ignore_ascii_case(name)))
+            words
+                .next()?
+                .parse()
+                .ok()
+                .filter(|_| words.any(|word| word.eq_ignore_ascii_case(name)))
         };
-        self.root.text("etc/hosts", HOSTS_LIMIT).unwrap_or_default().lines().filter_map(of_line).collect()
+        self.root
+            .text("etc/hosts", HOSTS_LIMIT)
+            .unwrap_or_default()
+            .lines()
+            .filter_map(of_line)
+            .collect()
     }
 }
 

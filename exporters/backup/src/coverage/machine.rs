@@ -37,31 +37,55 @@ impl Machine {
         } else {
             ["etc/hostname", "proc/sys/kernel/hostname"]
         };
-        let named = || files.iter().find_map(|file| root.text(file, 256).ok()).map(|name| name.trim().to_owned());
-        Machine { host: host.or_else(named).unwrap_or_default(), root }
+        let named = || {
+            files
+                .iter()
+                .find_map(|file| root.text(file, 256).ok())
+                .map(|name| name.trim().to_owned())
+        };
+        Machine {
+            host: host.or_else(named).unwrap_or_default(),
+            root,
+        }
     }
 
     /// None are known in a container without the files of its host.
     fn mounts(&self) -> Vec<Mount> {
-        let file = if self.root.is_own() { "proc/self/mountinfo" } else { "proc/1/mountinfo" };
-        let mounts = self.root.read(file, MOUNTS_LIMIT).map(|text| mounts::parse(&text)).unwrap_or_default();
+        let file = if self.root.is_own() {
+            "proc/self/mountinfo"
+        } else {
+            "proc/1/mountinfo"
+        };
+        let mounts = self
+            .root
+            .read(file, MOUNTS_LIMIT)
+            .map(|text| mounts::parse(&text))
+            .unwrap_or_default();
         let is_container = mounts.iter().any(|mount| mount.point == "/etc/hostname");
         if is_container { Vec::new() } else { mounts }
     }
 
     pub(super) fn file_systems(&self) -> FileSystems {
-        FileSystems { mounts: self.mounts() }
+        FileSystems {
+            mounts: self.mounts(),
+        }
     }
 
     /// A folder without links in its path, and the file system that it is on now.
     pub(super) fn folder(&self, path: &str) -> (String, Option<Mount>) {
-        let path = self.root.end_of(path.trim_start_matches('/')).unwrap_or_else(|_| path.to_owned());
+        let path = self
+            .root
+            .end_of(path.trim_start_matches('/'))
+            .unwrap_or_else(|_| path.to_owned());
         let mount = mount_of(&self.mounts(), &path).cloned();
         (path, mount)
     }
 
     fn lookup(&self) -> Lookup<'_> {
-        Lookup { root: &self.root, host: &self.host }
+        Lookup {
+            root: &self.root,
+            host: &self.host,
+        }
     }
 
     /// Where the folders of these claims are. Blocks.
@@ -69,18 +93,24 @@ impl Machine {
         self.lookup().places(claims, &self.mounts())
     }
 
-    /// Where backups are that were read a moment ago: a USB disk is mounted only then. `client` is the namespace of the pod that writes them.
+    /// Where backups are that were read a moment ago: a USB disk is mounted only then. `client` is
+    /// the namespace of the pod that writes them.
     pub(super) fn store(&self, storage: &Storage, client: Option<&str>) -> Store {
         match storage {
             Storage::WithOriginal => Store::WithOriginal,
             Storage::Pool(pool) => Store::On(Disks::of_dataset(Some(&self.host), pool)),
-            Storage::Folder(path) => {
-                Store::On(self.folder(path).1.map(|mount| self.lookup().disks(Some(&mount))).unwrap_or_default())
-            }
+            Storage::Folder(path) => Store::On(
+                self.folder(path)
+                    .1
+                    .map(|mount| self.lookup().disks(Some(&mount)))
+                    .unwrap_or_default(),
+            ),
             Storage::Server(server) if storage_at(server) == Storage::Cloud => Store::Offsite,
-            Storage::Server(server) => {
-                Store::of_server(server, self.lookup().server(server).naming == Naming::Node, client)
-            }
+            Storage::Server(server) => Store::of_server(
+                server,
+                self.lookup().server(server).naming == Naming::Node,
+                client,
+            ),
             Storage::Cloud => Store::Offsite,
             Storage::Unknown => Store::On(Disks::default()),
         }

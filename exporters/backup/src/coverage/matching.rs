@@ -51,14 +51,24 @@ pub(super) struct Matches<'a> {
 
 /// Whether a pattern names some data, or a dataset or namespace above it.
 pub(super) fn names(patterns: &[String], data: &Data<'_>) -> bool {
-    is_named(patterns, data.name) || data.dataset.is_some_and(|dataset| is_named(patterns, &dataset.name))
+    is_named(patterns, data.name)
+        || data
+            .dataset
+            .is_some_and(|dataset| is_named(patterns, &dataset.name))
 }
 
 /// The same for a name.
 pub(super) fn is_named(patterns: &[String], name: &str) -> bool {
-    let mut names = Path::new(name).ancestors().filter_map(Path::to_str).filter(|name| !name.is_empty());
+    let mut names = Path::new(name)
+        .ancestors()
+        .filter_map(Path::to_str)
+        .filter(|name| !name.is_empty());
     !patterns.is_empty()
-        && names.any(|name| patterns.iter().any(|pattern| matches(pattern.trim_end_matches('/'), name)))
+        && names.any(|name| {
+            patterns
+                .iter()
+                .any(|pattern| matches(pattern.trim_end_matches('/'), name))
+        })
 }
 
 impl<'a> Index<'a> {
@@ -67,20 +77,50 @@ impl<'a> Index<'a> {
         originals: Originals<'a>,
         all: &'a [Data<'a>],
     ) -> Index<'a> {
-        let (claims, datasets, stores) = (BTreeMap::new(), BTreeMap::new(), Stores::new(originals.host, all));
-        let mut index = Index { holders, claims, datasets, folders: Vec::new(), unnamed: Vec::new(), stores };
+        let (claims, datasets, stores) = (
+            BTreeMap::new(),
+            BTreeMap::new(),
+            Stores::new(originals.host, all),
+        );
+        let mut index = Index {
+            holders,
+            claims,
+            datasets,
+            folders: Vec::new(),
+            unnamed: Vec::new(),
+            stores,
+        };
         for (target, holder) in holders {
             for (held, version) in holder.read.iter().flat_map(|read| &read.contents) {
                 match held {
                     Held::Claim { name, uid } => {
-                        index.claims.entry(name).or_default().push((target, uid.as_ref(), version))
+                        index
+                            .claims
+                            .entry(name)
+                            .or_default()
+                            .push((target, uid.as_ref(), version))
                     }
-                    Held::Dataset(name) => index.datasets.entry(name).or_default().push((target, (), version)),
+                    Held::Dataset(name) => {
+                        index
+                            .datasets
+                            .entry(name)
+                            .or_default()
+                            .push((target, (), version))
+                    }
                     Held::Folders(folders) => {
-                        let read_back = holder.read.as_ref().and_then(|read| read.read_back.as_deref());
-                        index.folders.push((target, FolderBackup::new(folders, read_back, originals), version))
+                        let read_back = holder
+                            .read
+                            .as_ref()
+                            .and_then(|read| read.read_back.as_deref());
+                        index.folders.push((
+                            target,
+                            FolderBackup::new(folders, read_back, originals),
+                            version,
+                        ))
                     }
-                    Held::SomeClaims(namespaces) => index.unnamed.push((target, namespaces, version)),
+                    Held::SomeClaims(namespaces) => {
+                        index.unnamed.push((target, namespaces, version))
+                    }
                 }
             }
         }
@@ -91,8 +131,10 @@ impl<'a> Index<'a> {
         let mut found = Matches::default();
         self.by_name(data, &mut found);
         // A backup from before the data was created is of an earlier one with that name.
-        for (target, folders, version) in
-            self.folders.iter().filter(|(_, _, version)| version.time >= data.created.as_second())
+        for (target, folders, version) in self
+            .folders
+            .iter()
+            .filter(|(_, _, version)| version.time >= data.created.as_second())
         {
             match folders.holds(data) {
                 Answer::Yes => self.add(target, version, data, &mut found),
@@ -115,9 +157,13 @@ impl<'a> Index<'a> {
     }
 
     fn by_name(&self, data: &Data<'_>, found: &mut Matches<'a>) {
-        let datasets = data.dataset.and_then(|dataset| self.datasets.get(dataset.name.as_str()));
-        for (target, (), version) in
-            datasets.into_iter().flatten().filter(|(_, (), version)| version.time >= data.created.as_second())
+        let datasets = data
+            .dataset
+            .and_then(|dataset| self.datasets.get(dataset.name.as_str()));
+        for (target, (), version) in datasets
+            .into_iter()
+            .flatten()
+            .filter(|(_, (), version)| version.time >= data.created.as_second())
         {
             self.add(target, version, data, found);
         }
@@ -128,11 +174,14 @@ impl<'a> Index<'a> {
             }
         }
         for (target, namespaces, version) in &self.unnamed {
-            let is_among = namespaces.iter().any(|pattern| matches(pattern, data.namespace()));
+            let is_among = namespaces
+                .iter()
+                .any(|pattern| matches(pattern, data.namespace()));
             match (&claim.volume, self.location(version, data)) {
                 _ if !is_among || !version.is_current => {}
                 // These have no driver that takes snapshots.
-                (Volume::HostPath(_), _) | (Volume::Local(_) | Volume::Nfs { .. }, Location::SamePool) => {}
+                (Volume::HostPath(_), _)
+                | (Volume::Local(_) | Volume::Nfs { .. }, Location::SamePool) => {}
                 (_, Location::SamePool) => found.causes.push((Reason::SamePool, Some(target))),
                 _ if self.is_declared(target, data) && version.time >= data.created.as_second() => {
                     self.add(target, version, data, found)
@@ -143,11 +192,19 @@ impl<'a> Index<'a> {
     }
 
     fn is_declared(&self, target: &str, data: &Data<'_>) -> bool {
-        self.holders.get(target).is_some_and(|holder| names(&holder.covers, data))
+        self.holders
+            .get(target)
+            .is_some_and(|holder| names(&holder.covers, data))
     }
 
     /// Adds the copy of a claim, unless it is too small to be one.
-    fn add_volume(&self, target: &'a str, version: &'a Version, data: &Data<'_>, found: &mut Matches<'a>) {
+    fn add_volume(
+        &self,
+        target: &'a str,
+        version: &'a Version,
+        data: &Data<'_>,
+        found: &mut Matches<'a>,
+    ) {
         let size = data.whole().and_then(|dataset| dataset.size).unwrap_or(0);
         match version.volume.as_ref().map(|volume| volume.bytes) {
             // Velero reports success for a volume whose mount it does not see.
@@ -169,9 +226,21 @@ impl<'a> Index<'a> {
     }
 
     /// Adds what `covers` names, unless the target is known not to have it.
-    fn by_declaration(&self, target: &'a str, holder: &'a Holder, data: &Data<'_>, found: &mut Matches<'a>) {
-        let Some(read) = holder.read.as_ref().filter(|_| names(&holder.covers, data)) else { return };
-        let Some(version) = read.declared.as_ref().filter(|version| version.time >= data.created.as_second()) else {
+    fn by_declaration(
+        &self,
+        target: &'a str,
+        holder: &'a Holder,
+        data: &Data<'_>,
+        found: &mut Matches<'a>,
+    ) {
+        let Some(read) = holder.read.as_ref().filter(|_| names(&holder.covers, data)) else {
+            return;
+        };
+        let Some(version) = read
+            .declared
+            .as_ref()
+            .filter(|version| version.time >= data.created.as_second())
+        else {
             return;
         };
         let is_refuted = match holder.tool {
@@ -192,22 +261,40 @@ impl<'a> Index<'a> {
         }
     }
 
-    fn by_configuration(&self, target: &'a str, holder: &'a Holder, data: &Data<'_>, found: &mut Matches<'a>) {
-        let is_host_path = data.claim.is_some_and(|claim| matches!(claim.volume, Volume::HostPath(_)));
+    fn by_configuration(
+        &self,
+        target: &'a str,
+        holder: &'a Holder,
+        data: &Data<'_>,
+        found: &mut Matches<'a>,
+    ) {
+        let is_host_path = data
+            .claim
+            .is_some_and(|claim| matches!(claim.volume, Volume::HostPath(_)));
         let could_take = match holder.tool {
             "velero" => data.claim.is_some() && !is_host_path,
             "restic" | "kopia" => data.path.is_some(),
             _ => holder.replica.is_some() && data.dataset.is_some(),
         };
-        let is_before = holder.read.as_ref().is_some_and(|read| read.newest < Some(data.created.as_second()));
+        let is_before = holder
+            .read
+            .as_ref()
+            .is_some_and(|read| read.newest < Some(data.created.as_second()));
         found.is_waiting |= is_before && (could_take || names(&holder.covers, data));
         self.by_declaration(target, holder, data, found);
         if let Some(read) = holder.read.as_ref().filter(|_| data.claim.is_some()) {
-            if read.volumes.failed.values().any(|failed| failed.contains(data.name)) {
+            if read
+                .volumes
+                .failed
+                .values()
+                .any(|failed| failed.contains(data.name))
+            {
                 found.causes.push((Reason::Part, Some(target)));
             }
             match read.store.as_ref().filter(|store| is_store(store, data)) {
-                Some(_) if holder.location.strip_prefix("namespace ") == Some(data.namespace()) => found.is_copy = true,
+                Some(_) if holder.location.strip_prefix("namespace ") == Some(data.namespace()) => {
+                    found.is_copy = true
+                }
                 // A store outside the namespace of Velero may have other buckets.
                 Some(_) => found.doubts.push((Reason::HoldsBackups, Some(target))),
                 None => {}
@@ -217,8 +304,15 @@ impl<'a> Index<'a> {
             found.causes.push((Reason::HostPath, Some(target)));
         }
         let Some(dataset) = data.whole() else { return };
-        found.is_copy |= holder.replica.as_ref().is_some_and(|replica| is_within(&dataset.name, replica));
-        let folder = holder.read.as_ref().and_then(|read| read.folder.as_deref()).map(Path::new);
+        found.is_copy |= holder
+            .replica
+            .as_ref()
+            .is_some_and(|replica| is_within(&dataset.name, replica));
+        let folder = holder
+            .read
+            .as_ref()
+            .and_then(|read| read.folder.as_deref())
+            .map(Path::new);
         if let Some((folder, point)) = folder.zip(data.path.map(Path::new)) {
             found.is_copy |= folder == point;
             let is_backed_up = found.versions.iter().any(|(of, ..)| *of == target);
@@ -233,11 +327,20 @@ impl<'a> Index<'a> {
         if dataset.has_snapshots {
             found.causes.push((Reason::SamePool, None));
         }
-        let above = Path::new(&dataset.name).ancestors().skip(1).filter_map(|name| self.datasets.get(name.to_str()?));
-        let is_replica = |(_, (), version): &&Of<'_, ()>| self.location(version, data) != Location::SamePool;
-        let replicated = above.flatten().find(is_replica).map(|(target, ..)| (Reason::NotReplicated, Some(*target)));
-        let is_seen =
-            self.datasets.get(dataset.name.as_str()).is_some_and(|own| own.iter().any(|one| is_replica(&one)));
+        let above = Path::new(&dataset.name)
+            .ancestors()
+            .skip(1)
+            .filter_map(|name| self.datasets.get(name.to_str()?));
+        let is_replica =
+            |(_, (), version): &&Of<'_, ()>| self.location(version, data) != Location::SamePool;
+        let replicated = above
+            .flatten()
+            .find(is_replica)
+            .map(|(target, ..)| (Reason::NotReplicated, Some(*target)));
+        let is_seen = self
+            .datasets
+            .get(dataset.name.as_str())
+            .is_some_and(|own| own.iter().any(|one| is_replica(&one)));
         if dataset.is_sent && !is_seen && replicated.is_none() {
             found.doubts.push((Reason::Elsewhere, None));
         }
@@ -251,7 +354,9 @@ impl<'a> Index<'a> {
                 found.causes.push((Reason::SamePool, Some(target)));
                 found.refuted.push((target, version.time));
             }
-            Location::Unknown if version.is_current => found.doubts.push((Reason::Storage, Some(target))),
+            Location::Unknown if version.is_current => {
+                found.doubts.push((Reason::Storage, Some(target)))
+            }
             _ => {}
         }
         found.versions.push((target, location, version));

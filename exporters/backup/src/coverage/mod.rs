@@ -1,9 +1,12 @@
-//! What would be lost if a disk died now: every claim and dataset, with its newest copy on other disks.
+//! What would be lost if a disk died now: every claim and dataset, with its newest copy on other
+//! disks.
 //!
 //! - `data`: the claims and datasets. `holdings`: what each target holds.
 //! - `matching`, with `folders` and `disks`: which backups have some data, and where they are.
-//! - `lookup` and `devices`: where names, links and devices lead. `stores`: where a server keeps the backups.
-//! - `verdict`: the state of each. `outlook`: what is about to expire. `report`: as samples and as a table.
+//! - `lookup` and `devices`: where names, links and devices lead. `stores`: where a server keeps
+//!   the backups.
+//! - `verdict`: the state of each. `outlook`: what is about to expire. `report`: as samples and as
+//!   a table.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -65,7 +68,10 @@ const JUDGED_FOR: Duration = Duration::from_secs(60);
 pub(crate) struct Coverage {
     config: Config,
     /// How the cluster is reached, if claims are listed.
-    #[expect(clippy::option_option, reason = "without a kubeconfig, the cluster around this machine is asked")]
+    #[expect(
+        clippy::option_option,
+        reason = "without a kubeconfig, the cluster around this machine is asked"
+    )]
     cluster: Option<Option<SecretFile>>,
     lister: Mutex<Option<Lister>>,
     interval: Duration,
@@ -106,17 +112,36 @@ impl Coverage {
         results: &Results,
     ) -> Result<Option<Arc<Coverage>>, Failure> {
         let config = role.coverage.clone().unwrap_or_default();
-        let of_target = role.targets.values().find(|target| target.source.is_of_cluster());
-        let kubeconfig = config.kubeconfig.clone().or_else(|| of_target?.source.kubeconfig().cloned());
-        let cluster = config.claims.unwrap_or(of_target.is_some() || kubeconfig.is_some()).then_some(kubeconfig);
-        let paths = Paths { root: root.to_owned(), state: state.to_owned(), target: String::new() };
-        let lister = (config.datasets != Some(false)).then(|| Lister::open(&paths)).flatten();
+        let of_target = role
+            .targets
+            .values()
+            .find(|target| target.source.is_of_cluster());
+        let kubeconfig = config
+            .kubeconfig
+            .clone()
+            .or_else(|| of_target?.source.kubeconfig().cloned());
+        let cluster = config
+            .claims
+            .unwrap_or(of_target.is_some() || kubeconfig.is_some())
+            .then_some(kubeconfig);
+        let paths = Paths {
+            root: root.to_owned(),
+            state: state.to_owned(),
+            target: String::new(),
+        };
+        let lister = (config.datasets != Some(false))
+            .then(|| Lister::open(&paths))
+            .flatten();
         if cluster.is_none() && lister.is_none() && config.datasets != Some(true) {
             return Ok(None);
         }
         let file = StateFile::new(state, "coverage.yaml", VERSION);
         let memory: Memory = file.load_or_default("coverage")?;
-        let holders = role.targets.iter().map(|(name, target)| (name.clone(), Holder::new(target))).collect();
+        let holders = role
+            .targets
+            .iter()
+            .map(|(name, target)| (name.clone(), Holder::new(target)))
+            .collect();
         let lacks_datasets = lister.is_some();
         Ok(Some(Arc::new(Coverage {
             machine: Machine::new(root, config.host.clone()),
@@ -129,7 +154,12 @@ impl Coverage {
             file,
             first_lists: FirstLists::default(),
             stored: Mutex::new(memory.clone()),
-            known: Mutex::new(Known { holders, lacks_datasets, memory, ..Known::default() }),
+            known: Mutex::new(Known {
+                holders,
+                lacks_datasets,
+                memory,
+                ..Known::default()
+            }),
         })))
     }
 
@@ -147,17 +177,26 @@ impl Coverage {
             Poll::every(self.interval, source, round).deadline(DEADLINE)
         };
         let has_datasets = lock(&self.lister).is_some() || self.config.datasets == Some(true);
-        let claims = self.cluster.as_ref().map(|_| poll(CLAIMS, Coverage::list_claims));
-        claims.into_iter().chain(has_datasets.then(|| poll(DATASETS, Coverage::list_datasets))).collect()
+        let claims = self
+            .cluster
+            .as_ref()
+            .map(|_| poll(CLAIMS, Coverage::list_claims));
+        claims
+            .into_iter()
+            .chain(has_datasets.then(|| poll(DATASETS, Coverage::list_datasets)))
+            .collect()
     }
 
     fn list_claims(&self, now: Timestamp) -> Result<(), Failure> {
-        let (claims, file_systems) =
-            (claims::read(self.cluster.as_ref().and_then(Option::as_ref))?, self.machine.file_systems());
+        let (claims, file_systems) = (
+            claims::read(self.cluster.as_ref().and_then(Option::as_ref))?,
+            self.machine.file_systems(),
+        );
         let places = self.machine.places(&claims);
         let mut known = lock(&self.known);
         known.places = places;
-        (known.claims, known.file_systems, known.judged) = (Some((now, claims)), file_systems, None);
+        (known.claims, known.file_systems, known.judged) =
+            (Some((now, claims)), file_systems, None);
         Ok(())
     }
 
@@ -166,15 +205,22 @@ impl Coverage {
             Failure::new(FailureKind::Unsupported, "list", "datasets")
                 .because("`coverage` asks for them, and this machine has no ZFS")
         };
-        let (mut listed, file_systems) =
-            (lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?, self.machine.file_systems());
+        let (mut listed, file_systems) = (
+            lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?,
+            self.machine.file_systems(),
+        );
         let mut known = lock(&self.known);
-        (known.datasets, known.file_systems, known.judged) = (Some((now, listed.datasets)), file_systems, None);
+        (known.datasets, known.file_systems, known.judged) =
+            (Some((now, listed.datasets)), file_systems, None);
         known.lacks_datasets = !listed.unreadable.is_empty();
-        listed.unreadable.pop().map_or(Ok(()), |(_, failure)| Err(failure))
+        listed
+            .unreadable
+            .pop()
+            .map_or(Ok(()), |(_, failure)| Err(failure))
     }
 
-    /// The folders that need a backup, as they were last listed. Blocks until the first lists have come.
+    /// The folders that need a backup, as they were last listed. Blocks until the first lists have
+    /// come.
     pub(crate) fn wanted(&self) -> Wanted {
         self.first_lists.wait();
         let known = lock(&self.known);
@@ -183,16 +229,30 @@ impl Coverage {
             file_systems: &known.file_systems,
             places: &known.places,
             claims: known.claims.as_ref().map(|(_, claims)| claims.as_slice()),
-            datasets: known.datasets.as_ref().map_or(&[], |(_, datasets)| datasets),
+            datasets: known
+                .datasets
+                .as_ref()
+                .map_or(&[], |(_, datasets)| datasets),
         };
         wanted::of(originals, &self.config)
     }
 
     /// Takes the contents out of the reading of a target. Blocks.
     pub(crate) fn find(&self, target: &str, reading: &mut Reading) -> Found {
-        reading.originals.iter_mut().for_each(|claims| self.without_scratch(claims));
-        let holder = lock(&self.known).holders.get_mut(target).map(|holder| Holder { read: None, ..holder.clone() });
-        holder.map(|holder| holder.find(reading, &self.machine)).unwrap_or_default()
+        reading
+            .originals
+            .iter_mut()
+            .for_each(|claims| self.without_scratch(claims));
+        let holder = lock(&self.known)
+            .holders
+            .get_mut(target)
+            .map(|holder| Holder {
+                read: None,
+                ..holder.clone()
+            });
+        holder
+            .map(|holder| holder.find(reading, &self.machine))
+            .unwrap_or_default()
     }
 
     /// Where a target stores its volumes. Blocks.
@@ -206,7 +266,12 @@ impl Coverage {
     fn without_scratch(&self, claims: &mut BTreeSet<String>) {
         claims.retain(|name| !matching::is_named(&self.config.scratch.0, name));
         let known = lock(&self.known);
-        claims.retain(|name| !known.memory.get(&format!("claim {name}")).is_some_and(|claim| claim.is_scratch));
+        claims.retain(|name| {
+            !known
+                .memory
+                .get(&format!("claim {name}"))
+                .is_some_and(|claim| claim.is_scratch)
+        });
     }
 
     /// Takes over what was found, once the state of the target has the same reading.
@@ -225,18 +290,29 @@ impl Coverage {
     }
 
     fn rows(&self, known: &mut Known, now: Timestamp) -> Vec<Row> {
-        fn current<T>(list: Option<&(Timestamp, Vec<T>)>, is_current: impl Fn(Timestamp) -> bool) -> Option<&[T]> {
-            list.filter(|(read, _)| is_current(*read)).map(|(_, list)| list.as_slice())
+        fn current<T>(
+            list: Option<&(Timestamp, Vec<T>)>,
+            is_current: impl Fn(Timestamp) -> bool,
+        ) -> Option<&[T]> {
+            list.filter(|(read, _)| is_current(*read))
+                .map(|(_, list)| list.as_slice())
         }
         let originals = Originals {
             host: &self.machine.host,
             file_systems: &known.file_systems,
             places: &known.places,
-            claims: current(known.claims.as_ref(), |read| self.results.is_current(CLAIMS, read, now)),
-            datasets: current(known.datasets.as_ref(), |read| self.results.is_current(DATASETS, read, now))
-                .unwrap_or_default(),
+            claims: current(known.claims.as_ref(), |read| {
+                self.results.is_current(CLAIMS, read, now)
+            }),
+            datasets: current(known.datasets.as_ref(), |read| {
+                self.results.is_current(DATASETS, read, now)
+            })
+            .unwrap_or_default(),
         };
-        let is_old = known.datasets.as_ref().is_some_and(|(read, _)| !self.results.is_current(DATASETS, *read, now));
+        let is_old = known
+            .datasets
+            .as_ref()
+            .is_some_and(|(read, _)| !self.results.is_current(DATASETS, *read, now));
         let lacks_datasets = known.lacks_datasets || is_old;
         let lasts = self.lasts.as_secs().try_into().unwrap_or(i64::MAX);
         Judge {
@@ -253,8 +329,12 @@ impl Coverage {
     /// Puts the samples beside those of the targets, as an item of their source.
     pub(crate) fn show(&self, source: &str, now: Timestamp) {
         let mut known = lock(&self.known);
-        let young = known.judged.take().filter(|(judged, _)| now.since(*judged) < JUDGED_FOR);
-        let (judged, samples) = young.unwrap_or_else(|| (now, report::samples(&self.rows(&mut known, now))));
+        let young = known
+            .judged
+            .take()
+            .filter(|(judged, _)| now.since(*judged) < JUDGED_FOR);
+        let (judged, samples) =
+            young.unwrap_or_else(|| (now, report::samples(&self.rows(&mut known, now))));
         self.results.put(source, "coverage", now, samples.clone());
         known.judged = Some((judged, samples));
     }
@@ -268,7 +348,10 @@ impl Coverage {
             stored.clone_from(&known.memory);
             drop(known);
             if let Err(failure) = self.file.store(&*stored) {
-                tracing::warn!(error = chain(&failure), "cannot store which data had a copy");
+                tracing::warn!(
+                    error = chain(&failure),
+                    "cannot store which data had a copy"
+                );
             }
         }
     }
@@ -276,17 +359,26 @@ impl Coverage {
     /// The lines for the top of `explain`, and the table for its end.
     pub(crate) fn explain(&self, now: Timestamp) -> (String, String) {
         let rows = self.rows(&mut lock(&self.known), now);
-        let (mut board, mut table) =
-            (report::board(&rows), "\nCoverage: the newest copy of each claim and dataset\n".to_owned());
+        let (mut board, mut table) = (
+            report::board(&rows),
+            "\nCoverage: the newest copy of each claim and dataset\n".to_owned(),
+        );
         board += &report::expiring(&rows, utc(now).as_second());
         let health = self.results.health(now);
-        for row in health.iter().filter(|row| [CLAIMS, DATASETS].contains(&row.source) && row.state != "ok") {
+        for row in health
+            .iter()
+            .filter(|row| [CLAIMS, DATASETS].contains(&row.source) && row.state != "ok")
+        {
             let _ = writeln!(board, "{:<16}the list of {}", "cannot be read", row.source);
             let _ = writeln!(
                 table,
                 "  The {} cannot be listed: {}",
                 row.source,
-                if row.error.is_empty() { row.state } else { &row.error }
+                if row.error.is_empty() {
+                    row.state
+                } else {
+                    &row.error
+                }
             );
         }
         if rows.is_empty() {

@@ -41,10 +41,22 @@ impl Predecessor {
 }
 
 impl Outlook {
-    pub(super) fn of(data: &Data<'_>, found: &Matches<'_>, holders: &BTreeMap<String, Holder>, now: i64) -> Outlook {
-        let copies = found.versions.iter().filter(|(_, place, _)| *place != Location::SamePool);
-        let expiries: Option<Vec<i64>> = copies.map(|(_, _, version)| expiry(version, now)).collect();
-        Outlook { expiry: expiries.into_iter().flatten().max(), predecessor: predecessor(data, holders, now) }
+    pub(super) fn of(
+        data: &Data<'_>,
+        found: &Matches<'_>,
+        holders: &BTreeMap<String, Holder>,
+        now: i64,
+    ) -> Outlook {
+        let copies = found
+            .versions
+            .iter()
+            .filter(|(_, place, _)| *place != Location::SamePool);
+        let expiries: Option<Vec<i64>> =
+            copies.map(|(_, _, version)| expiry(version, now)).collect();
+        Outlook {
+            expiry: expiries.into_iter().flatten().max(),
+            predecessor: predecessor(data, holders, now),
+        }
     }
 }
 
@@ -52,11 +64,17 @@ impl Outlook {
 fn expiry(version: &Version, now: i64) -> Option<i64> {
     let volume = version.volume.as_ref()?;
     let expires = volume.expires?;
-    let is_renewed = version.is_current && now <= version.deadline && volume.next.is_some_and(|next| next < expires);
+    let is_renewed = version.is_current
+        && now <= version.deadline
+        && volume.next.is_some_and(|next| next < expires);
     (!is_renewed).then(|| expires.as_second())
 }
 
-fn predecessor(data: &Data<'_>, holders: &BTreeMap<String, Holder>, now: i64) -> Option<Predecessor> {
+fn predecessor(
+    data: &Data<'_>,
+    holders: &BTreeMap<String, Holder>,
+    now: i64,
+) -> Option<Predecessor> {
     let claim = data.claim?;
     let (mut own, mut earlier) = (Vec::new(), Vec::new());
     for (target, holder) in holders {
@@ -77,9 +95,13 @@ fn predecessor(data: &Data<'_>, holders: &BTreeMap<String, Holder>, now: i64) ->
     };
     // Only the last backup of an earlier claim shows what that claim had when it was deleted.
     let is_last = |copy: &VolumeCopy| {
-        earlier.iter().all(|(_, _, other)| other.uid != copy.uid || other.backup.finished <= copy.backup.finished)
+        earlier.iter().all(|(_, _, other)| {
+            other.uid != copy.uid || other.backup.finished <= copy.backup.finished
+        })
     };
-    let missed = earlier.iter().filter(|(_, holder, copy)| may_be_missed(copy, holder) && is_last(copy));
+    let missed = earlier
+        .iter()
+        .filter(|(_, holder, copy)| may_be_missed(copy, holder) && is_last(copy));
     let (target, _, copy) = missed.max_by_key(|(_, _, copy)| copy.bytes)?;
     Some(Predecessor {
         target: (*target).clone(),
@@ -92,6 +114,8 @@ fn predecessor(data: &Data<'_>, holders: &BTreeMap<String, Holder>, now: i64) ->
 
 /// With `usual-since`, the user has accepted the loss of all that is older.
 fn may_be_missed(copy: &VolumeCopy, holder: &Holder) -> bool {
-    let day = jiff::tz::TimeZone::UTC.to_datetime(copy.backup.data_time()).date();
+    let day = jiff::tz::TimeZone::UTC
+        .to_datetime(copy.backup.data_time())
+        .date();
     copy.bytes >= SMALL && Some(day) > holder.usual_since
 }

@@ -18,21 +18,66 @@ const SERIES_LIMIT: usize = 40_000;
 /// The samples. Past the limit, the states are dropped last.
 pub(super) fn samples(rows: &[Row]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
-    for Row { state, kind, name, reason, target, .. } in rows {
+    for Row {
+        state,
+        kind,
+        name,
+        reason,
+        target,
+        ..
+    } in rows
+    {
         let target = target.as_deref().unwrap_or_default();
-        out.push(&family::DATA_STATE, [kind.word(), name, state.word(), reason.word(), target], 1_u64);
+        out.push(
+            &family::DATA_STATE,
+            [kind.word(), name, state.word(), reason.word(), target],
+            1_u64,
+        );
     }
-    for (name, Outlook { expiry, predecessor }) in outlooks(rows) {
+    for (
+        name,
+        Outlook {
+            expiry,
+            predecessor,
+        },
+    ) in outlooks(rows)
+    {
         let kind = DataType::Claim.word();
         out.push(&family::DATA_EXPIRY, [kind, name], expiry.unwrap_or(0));
         if let Some(earlier) = predecessor {
-            out.push(&family::DATA_RECREATED, [kind, name, &earlier.target], earlier.is_missed());
-            out.push(&family::DATA_PREDECESSOR, [kind, name, &earlier.backup], earlier.expires.unwrap_or(0));
+            out.push(
+                &family::DATA_RECREATED,
+                [kind, name, &earlier.target],
+                earlier.is_missed(),
+            );
+            out.push(
+                &family::DATA_PREDECESSOR,
+                [kind, name, &earlier.backup],
+                earlier.expires.unwrap_or(0),
+            );
         }
     }
-    for Row { kind, name, copy, size, .. } in rows {
-        if let Some(DataCopy { target, tool, time, place, .. }) = copy {
-            out.push(&family::DATA_COPY, [kind.word(), name, target, tool, place.word()], *time);
+    for Row {
+        kind,
+        name,
+        copy,
+        size,
+        ..
+    } in rows
+    {
+        if let Some(DataCopy {
+            target,
+            tool,
+            time,
+            place,
+            ..
+        }) = copy
+        {
+            out.push(
+                &family::DATA_COPY,
+                [kind.word(), name, target, tool, place.word()],
+                *time,
+            );
         }
         out.push_some(&family::DATA_SIZE, [kind.word(), name], *size);
     }
@@ -48,32 +93,70 @@ pub(super) fn board(rows: &[Row]) -> String {
         (State::Late, "copy late"),
         (State::Unknown, "copy unknown"),
     ] {
-        let names: Vec<&str> = rows.iter().filter(|row| row.state == state).map(|row| row.name.as_str()).collect();
-        let more = names.len().checked_sub(10).filter(|more| *more > 0).map(|more| format!(" and {more} more"));
+        let names: Vec<&str> = rows
+            .iter()
+            .filter(|row| row.state == state)
+            .map(|row| row.name.as_str())
+            .collect();
+        let more = names
+            .len()
+            .checked_sub(10)
+            .filter(|more| *more > 0)
+            .map(|more| format!(" and {more} more"));
         if !names.is_empty() {
-            let _ = writeln!(out, "{title:<16}{}{}", names[..names.len().min(10)].join(", "), more.unwrap_or_default());
+            let _ = writeln!(
+                out,
+                "{title:<16}{}{}",
+                names[..names.len().min(10)].join(", "),
+                more.unwrap_or_default()
+            );
         }
     }
     out
 }
 
 fn outlooks(rows: &[Row]) -> impl Iterator<Item = (&str, &Outlook)> {
-    rows.iter().filter_map(|row| Some((row.name.as_str(), row.outlook.as_ref()?)))
+    rows.iter()
+        .filter_map(|row| Some((row.name.as_str(), row.outlook.as_ref()?)))
 }
 
 /// More lines for the top of `explain`: what is lost when backups expire.
 pub(super) fn expiring(rows: &[Row], now: i64) -> String {
-    let left = |time: i64| span(Duration::from_secs(time.saturating_sub(now).try_into().unwrap_or(0)));
+    let left = |time: i64| {
+        span(Duration::from_secs(
+            time.saturating_sub(now).try_into().unwrap_or(0),
+        ))
+    };
     let mut out = String::new();
-    for (name, Outlook { expiry, predecessor }) in outlooks(rows) {
+    for (
+        name,
+        Outlook {
+            expiry,
+            predecessor,
+        },
+    ) in outlooks(rows)
+    {
         if let Some(earlier) = predecessor.as_ref().filter(|earlier| earlier.is_missed()) {
-            let (has, had, backup) = (bytes(earlier.bytes_now), bytes(earlier.bytes), &earlier.backup);
-            let end = earlier.expires.map(|time| format!(", which expires in {}", left(time))).unwrap_or_default();
-            let _ =
-                writeln!(out, "CREATED ANEW    {name} has {has}. The earlier {had} are in the Backup {backup}{end}");
+            let (has, had, backup) = (
+                bytes(earlier.bytes_now),
+                bytes(earlier.bytes),
+                &earlier.backup,
+            );
+            let end = earlier
+                .expires
+                .map(|time| format!(", which expires in {}", left(time)))
+                .unwrap_or_default();
+            let _ = writeln!(
+                out,
+                "CREATED ANEW    {name} has {has}. The earlier {had} are in the Backup {backup}{end}"
+            );
         }
         if let Some(time) = expiry {
-            let _ = writeln!(out, "expires         the last copy of {name}, in {}", left(*time));
+            let _ = writeln!(
+                out,
+                "expires         the last copy of {name}, in {}",
+                left(*time)
+            );
         }
     }
     out
@@ -82,36 +165,76 @@ pub(super) fn expiring(rows: &[Row], now: i64) -> String {
 /// One line for each claim and dataset, and what to do about each reason.
 pub(super) fn table(rows: &[Row], now: i64) -> String {
     let cells = |row: &Row| {
-        let why = if row.reason == Reason::Nothing { "" } else { row.reason.word() };
+        let why = if row.reason == Reason::Nothing {
+            ""
+        } else {
+            row.reason.word()
+        };
         let size = row.size.map(bytes).unwrap_or_default();
-        let copy = row.copy.as_ref().map(|copy| newest(copy, now)).unwrap_or_default();
-        [row.state.word().to_owned(), why.to_owned(), row.kind.word().to_owned(), row.name.clone(), size, copy]
+        let copy = row
+            .copy
+            .as_ref()
+            .map(|copy| newest(copy, now))
+            .unwrap_or_default();
+        [
+            row.state.word().to_owned(),
+            why.to_owned(),
+            row.kind.word().to_owned(),
+            row.name.clone(),
+            size,
+            copy,
+        ]
     };
     let head = ["STATE", "WHY", "TYPE", "DATA", "SIZE", "NEWEST COPY"].map(str::to_owned);
-    let lines: Vec<[String; 6]> = std::iter::once(head).chain(rows.iter().map(cells)).collect();
-    let widths: [usize; 6] =
-        std::array::from_fn(|column| lines.iter().map(|line| line[column].chars().count()).max().unwrap_or(0));
+    let lines: Vec<[String; 6]> = std::iter::once(head)
+        .chain(rows.iter().map(cells))
+        .collect();
+    let widths: [usize; 6] = std::array::from_fn(|column| {
+        lines
+            .iter()
+            .map(|line| line[column].chars().count())
+            .max()
+            .unwrap_or(0)
+    });
     let mut out = String::new();
     for line in &lines {
-        let padded: Vec<String> =
-            line.iter().zip(widths).map(|(cell, width)| format!("{cell:<0$}", width.min(50))).collect();
+        let padded: Vec<String> = line
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| format!("{cell:<0$}", width.min(50)))
+            .collect();
         let _ = writeln!(out, "  {}", padded.join("  ").trim_end());
     }
-    let reasons: BTreeSet<Reason> =
-        rows.iter().map(|row| row.reason).filter(|reason| *reason != Reason::Nothing).collect();
+    let reasons: BTreeSet<Reason> = rows
+        .iter()
+        .map(|row| row.reason)
+        .filter(|reason| *reason != Reason::Nothing)
+        .collect();
     if !reasons.is_empty() {
         out.push('\n');
     }
     for reason in reasons.iter().rev() {
         let _ = writeln!(out, "  {:<16}{}", reason.word(), advice(*reason));
     }
-    if rows.iter().any(|row| matches!(row.state, State::None | State::Dropped)) {
+    if rows
+        .iter()
+        .any(|row| matches!(row.state, State::None | State::Dropped))
+    {
         out.push_str("  If data needs no backup: zfs set gjallarhorn:backup=none DATASET, or kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none\n");
     }
     out
 }
 
-fn newest(DataCopy { target, tool, time, place, .. }: &DataCopy, now: i64) -> String {
+fn newest(
+    DataCopy {
+        target,
+        tool,
+        time,
+        place,
+        ..
+    }: &DataCopy,
+    now: i64,
+) -> String {
     let place = match place {
         Location::Offsite => "off-site",
         Location::OtherPool => "on another pool",
@@ -124,7 +247,9 @@ fn newest(DataCopy { target, tool, time, place, .. }: &DataCopy, now: i64) -> St
 
 fn advice(reason: Reason) -> &'static str {
     match reason {
-        Reason::NotIncluded => "No target has it. If a job copies it, add `covers: NAME` to the target of that job.",
+        Reason::NotIncluded => {
+            "No target has it. If a job copies it, add `covers: NAME` to the target of that job."
+        }
         Reason::SamePool => {
             "Its snapshots or backups are on its own pool, and are lost with it. Copy it to other disks."
         }
@@ -140,7 +265,9 @@ fn advice(reason: Reason) -> &'static str {
         Reason::Unreadable => {
             "A target that may hold it is damaged or has not been read, or the datasets have not been listed. See above."
         }
-        Reason::HoldsBackups => "It contains a repository. If it contains nothing else, mark it as scratch.",
+        Reason::HoldsBackups => {
+            "It contains a repository. If it contains nothing else, mark it as scratch."
+        }
         Reason::Elsewhere => {
             "It seems to be copied by something that this exporter does not see. Add a target for that job, with `covers: NAME`."
         }

@@ -25,12 +25,22 @@ pub(super) struct Stores<'a> {
 
 impl<'a> Stores<'a> {
     pub(super) fn new(host: &str, all: &'a [Data<'a>]) -> Stores<'a> {
-        let mut stores =
-            Stores { here: short(host), namespaces: BTreeMap::new(), object_stores: Vec::new(), pools: Vec::new() };
+        let mut stores = Stores {
+            here: short(host),
+            namespaces: BTreeMap::new(),
+            object_stores: Vec::new(),
+            pools: Vec::new(),
+        };
         for data in all {
             if data.claim.is_some() {
-                stores.namespaces.entry(data.namespace()).or_default().push(data);
-                stores.object_stores.extend(is_object_store(data).then_some(&data.disks));
+                stores
+                    .namespaces
+                    .entry(data.namespace())
+                    .or_default()
+                    .push(data);
+                stores
+                    .object_stores
+                    .extend(is_object_store(data).then_some(&data.disks));
             }
             if data.disks.pool.is_some() && !stores.pools.contains(&&data.disks) {
                 stores.pools.push(&data.disks);
@@ -46,28 +56,51 @@ impl<'a> Stores<'a> {
             Store::On(disks) => data.disks.compare(disks, &self.here),
             Store::Pool(pool) => self.in_pool(pool, data),
             Store::Server { service, is_here } => {
-                let behind = service.iter().flat_map(|(name, namespace)| self.behind(name, namespace));
+                let behind = service
+                    .iter()
+                    .flat_map(|(name, namespace)| self.behind(name, namespace));
                 // A port of this machine may be a NodePort or an ingress, which leads to any node.
                 let here = Disks::of_node(Some(&self.here));
-                let possible = self.object_stores.iter().copied().chain([&here]).filter(|_| *is_here);
-                self.on_all(behind, data).or_else(|| self.on_all(possible, data)).unwrap_or(Location::Unknown)
+                let possible = self
+                    .object_stores
+                    .iter()
+                    .copied()
+                    .chain([&here])
+                    .filter(|_| *is_here);
+                self.on_all(behind, data)
+                    .or_else(|| self.on_all(possible, data))
+                    .unwrap_or(Location::Unknown)
             }
-            Store::Told { told, known } => match (self.location(known, data), self.location(told, data)) {
-                (Location::Unknown, told) | (Location::OtherPool, told @ Location::Offsite) => told,
-                (known, _) => known,
-            },
+            Store::Told { told, known } => {
+                match (self.location(known, data), self.location(told, data)) {
+                    (Location::Unknown, told) | (Location::OtherPool, told @ Location::Offsite) => {
+                        told
+                    }
+                    (known, _) => known,
+                }
+            }
         }
     }
 
-    /// The disks of the claims that a Service may store in: those that are named like it, or else all of its namespace.
+    /// The disks of the claims that a Service may store in: those that are named like it, or else
+    /// all of its namespace.
     fn behind(&self, service: &str, namespace: &str) -> impl Iterator<Item = &'a Disks> {
-        let all = self.namespaces.get(namespace).map_or(&[][..], Vec::as_slice);
+        let all = self
+            .namespaces
+            .get(namespace)
+            .map_or(&[][..], Vec::as_slice);
         let has_own = all.iter().any(|data| is_of(service, data));
-        all.iter().filter(move |data| !has_own || is_of(service, data)).map(|data| &data.disks)
+        all.iter()
+            .filter(move |data| !has_own || is_of(service, data))
+            .map(|data| &data.disks)
     }
 
     /// Where a copy is that is on one of these disks. `None` if there are none.
-    fn on_all<'d>(&self, all: impl Iterator<Item = &'d Disks>, data: &Data<'_>) -> Option<Location> {
+    fn on_all<'d>(
+        &self,
+        all: impl Iterator<Item = &'d Disks>,
+        data: &Data<'_>,
+    ) -> Option<Location> {
         let all = all.map(|disks| data.disks.compare(disks, &self.here));
         all.reduce(|one, other| if one == other { one } else { Location::Unknown })
     }
@@ -75,10 +108,17 @@ impl<'a> Stores<'a> {
     /// For the key `pool`: `POOL` or `HOST:POOL`, perhaps with a dataset.
     fn in_pool(&self, told: &str, data: &Data<'_>) -> Location {
         let (disks, whole) = (&data.disks, told.trim().replacen(":/", ":", 1));
-        let whole = whole.trim_start_matches('/').split('/').next().unwrap_or_default();
-        let (host, pool) = whole.rsplit_once(':').map_or((None, whole), |(host, pool)| (Some(short(host)), pool));
-        let is_other_host =
-            host.zip(disks.host.as_ref()).is_some_and(|(one, other)| one != *other && is_ip(&one) == is_ip(other));
+        let whole = whole
+            .trim_start_matches('/')
+            .split('/')
+            .next()
+            .unwrap_or_default();
+        let (host, pool) = whole
+            .rsplit_once(':')
+            .map_or((None, whole), |(host, pool)| (Some(short(host)), pool));
+        let is_other_host = host
+            .zip(disks.host.as_ref())
+            .is_some_and(|(one, other)| one != *other && is_ip(&one) == is_ip(other));
         let is_on_node = disks.naming == Naming::Node;
         let is_named = |name: &str| name.eq_ignore_ascii_case(pool);
         match (&disks.pool, data.path) {
@@ -91,8 +131,16 @@ impl<'a> Stores<'a> {
             // Provisioners keep their volumes there, on the system disk.
             (_, Some(path)) if is_on_node && is_within(path, "/var") => Location::OtherPool,
             _ => {
-                let seen = self.pools.iter().copied().filter(|disks| disks.pool.as_deref().is_some_and(is_named));
-                self.on_all(seen, data).unwrap_or(if is_on_node { Location::OtherPool } else { Location::Unknown })
+                let seen = self
+                    .pools
+                    .iter()
+                    .copied()
+                    .filter(|disks| disks.pool.as_deref().is_some_and(is_named));
+                self.on_all(seen, data).unwrap_or(if is_on_node {
+                    Location::OtherPool
+                } else {
+                    Location::Unknown
+                })
             }
         }
     }
@@ -102,9 +150,10 @@ impl<'a> Stores<'a> {
 pub(super) fn is_store(store: &Store, data: &Data<'_>) -> bool {
     match store {
         Store::Told { known, .. } => is_store(known, data),
-        Store::Server { service: Some((name, namespace)), .. } => {
-            data.claim.is_some() && data.namespace() == namespace && is_of(name, data)
-        }
+        Store::Server {
+            service: Some((name, namespace)),
+            ..
+        } => data.claim.is_some() && data.namespace() == namespace && is_of(name, data),
         _ => false,
     }
 }

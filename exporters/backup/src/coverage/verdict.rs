@@ -13,7 +13,8 @@ use super::outlook::Outlook;
 use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
 
-/// Data that is not seen, such as that of a pool which is not imported, is remembered for so many days.
+/// Data that is not seen, such as that of a pool which is not imported, is remembered for so many
+/// days.
 const REMEMBERED_DAYS: i64 = 90;
 
 /// A claim or a dataset, and whether it has a copy.
@@ -36,7 +37,10 @@ impl Row {
         let outlook = outlook.map(|outlook| match (self.state, &self.copy) {
             (State::Scratch | State::Copy, _) => Outlook::default(),
             // The copy of a target that is away is only remembered.
-            (_, Some(copy)) if copy.tool != "velero" => Outlook { expiry: None, ..outlook },
+            (_, Some(copy)) if copy.tool != "velero" => Outlook {
+                expiry: None,
+                ..outlook
+            },
             _ => outlook,
         });
         Row { outlook, ..self }
@@ -62,11 +66,18 @@ impl DataCopy {
         self.place < Location::Unknown
     }
 
-    /// Higher for a copy that protects better. Its age matters only among copies that are equally safe.
+    /// Higher for a copy that protects better. Its age matters only among copies that are equally
+    /// safe.
     fn rank(&self, now: i64) -> impl Ord + use<> {
         let is_kept_up = self.is_real() && self.is_current;
         let is_fresh = is_kept_up && now <= self.deadline;
-        (is_fresh, is_kept_up, self.place != Location::SamePool, self.time, Reverse(self.place))
+        (
+            is_fresh,
+            is_kept_up,
+            self.place != Location::SamePool,
+            self.time,
+            Reverse(self.place),
+        )
     }
 }
 
@@ -107,31 +118,54 @@ impl Judge<'_> {
     pub(super) fn rows(&self, memory: &mut Memory) -> Vec<Row> {
         let all = self.originals.data();
         let index = Index::new(self.holders, self.originals, &all);
-        let unread = self.holders.iter().find(|(_, holder)| holder.is_unread()).map(|(name, _)| name.as_str());
-        let knows_volumes = self.holders.values().all(|holder| holder.tool != "velero" || holder.read.is_some());
+        let unread = self
+            .holders
+            .iter()
+            .find(|(_, holder)| holder.is_unread())
+            .map(|(name, _)| name.as_str());
+        let knows_volumes = self
+            .holders
+            .values()
+            .all(|holder| holder.tool != "velero" || holder.read.is_some());
         let today = self.now / 86_400;
         let row = |data: &Data<'_>| {
-            let remembered = memory.entry(format!("{} {}", data.kind().word(), data.name)).or_default();
+            let remembered = memory
+                .entry(format!("{} {}", data.kind().word(), data.name))
+                .or_default();
             if remembered.created != data.created.as_second() {
-                *remembered = Remembered { created: data.created.as_second(), ..Remembered::default() };
+                *remembered = Remembered {
+                    created: data.created.as_second(),
+                    ..Remembered::default()
+                };
             }
             let mut found = index.matches(data);
-            found.doubts.extend(self.blind_spots(data, remembered, unread));
-            let outlook =
-                (knows_volumes && data.claim.is_some()).then(|| Outlook::of(data, &found, self.holders, self.now));
+            found
+                .doubts
+                .extend(self.blind_spots(data, remembered, unread));
+            let outlook = (knows_volumes && data.claim.is_some())
+                .then(|| Outlook::of(data, &found, self.holders, self.now));
             let row = self.row(data, &found, remembered).with(outlook);
-            (remembered.seen, remembered.is_lacking) = (today, matches!(row.state, State::None | State::Dropped));
+            (remembered.seen, remembered.is_lacking) =
+                (today, matches!(row.state, State::None | State::Dropped));
             remembered.is_scratch = row.state == State::Scratch;
             row
         };
         let mut rows: Vec<Row> = all.iter().map(row).collect();
         memory.retain(|_, remembered| today - remembered.seen <= REMEMBERED_DAYS);
-        rows.sort_by(|one, other| (one.state, one.kind, &one.name).cmp(&(other.state, other.kind, &other.name)));
+        rows.sort_by(|one, other| {
+            (one.state, one.kind, &one.name).cmp(&(other.state, other.kind, &other.name))
+        });
         rows
     }
 
-    /// Why the data may have a copy that cannot be seen from here. `unread` is a target that has not been read.
-    fn blind_spots<'a>(&self, data: &Data<'_>, remembered: &Remembered, unread: Option<&'a str>) -> Vec<Why<'a>> {
+    /// Why the data may have a copy that cannot be seen from here. `unread` is a target that has
+    /// not been read.
+    fn blind_spots<'a>(
+        &self,
+        data: &Data<'_>,
+        remembered: &Remembered,
+        unread: Option<&'a str>,
+    ) -> Vec<Why<'a>> {
         let mut doubts = Vec::new();
         // Data that is known to lack a copy does not become unknown when a reading fails.
         if !remembered.is_lacking {
@@ -139,7 +173,10 @@ impl Judge<'_> {
                 doubts.push((Reason::Unreadable, unread));
             }
             // Its copy may be a replica of a dataset that is not in the list.
-            if self.lacks_datasets && data.dataset.is_none() && self.originals.is_here(data.disks.host.as_deref()) {
+            if self.lacks_datasets
+                && data.dataset.is_none()
+                && self.originals.is_here(data.disks.host.as_deref())
+            {
                 doubts.push((Reason::Unreadable, None));
             }
         }
@@ -151,7 +188,11 @@ impl Judge<'_> {
             doubts.push((Reason::Unreadable, None));
         }
         // The backups of a cluster are not seen from here, or the list of its claims is not.
-        let is_volume = data.name.rsplit('/').next().is_some_and(|name| name.starts_with("pvc-"));
+        let is_volume = data
+            .name
+            .rsplit('/')
+            .next()
+            .is_some_and(|name| name.starts_with("pvc-"));
         if (is_volume && self.originals.claims.is_none()) || names(&self.config.elsewhere.0, data) {
             doubts.push((Reason::Elsewhere, None));
         }
@@ -160,11 +201,18 @@ impl Judge<'_> {
 
     fn row(&self, data: &Data<'_>, found: &Matches<'_>, remembered: &mut Remembered) -> Row {
         let copy = self.best(found, remembered);
-        let current = copy.as_ref().filter(|copy| copy.is_real() && copy.is_current);
-        let of_copy = (Reason::Nothing, copy.as_ref().map(|copy| copy.target.as_str()));
+        let current = copy
+            .as_ref()
+            .filter(|copy| copy.is_real() && copy.is_current);
+        let of_copy = (
+            Reason::Nothing,
+            copy.as_ref().map(|copy| copy.target.as_str()),
+        );
         // An old copy that was made by hand must not hide that the schedule has dropped the data.
-        let has_left_schedule = matches!(&remembered.copy, Some(scheduled) if !scheduled.is_current);
-        let (state, (reason, target)) = if data.is_scratch() || names(&self.config.scratch.0, data) {
+        let has_left_schedule =
+            matches!(&remembered.copy, Some(scheduled) if !scheduled.is_current);
+        let (state, (reason, target)) = if data.is_scratch() || names(&self.config.scratch.0, data)
+        {
             (State::Scratch, of_copy)
         } else if current.is_some_and(|copy| self.now <= copy.deadline) {
             (State::Covered, of_copy)
@@ -184,15 +232,30 @@ impl Judge<'_> {
         };
         let target = target.map(str::to_owned);
         let size = data.whole().and_then(|dataset| dataset.size);
-        Row { state, kind: data.kind(), name: data.name.to_owned(), reason, target, copy, size, outlook: None }
+        Row {
+            state,
+            kind: data.kind(),
+            name: data.name.to_owned(),
+            reason,
+            target,
+            copy,
+            size,
+            outlook: None,
+        }
     }
 
     /// The copy that counts most. Remembers the best one that a schedule made.
     fn best(&self, found: &Matches<'_>, remembered: &mut Remembered) -> Option<DataCopy> {
         let (mut scheduled, mut by_hand) = (Vec::new(), Vec::new());
         for &(target, place, version) in &found.versions {
-            let Some(holder) = self.holders.get(target) else { continue };
-            let copies = if version.is_scheduled { &mut scheduled } else { &mut by_hand };
+            let Some(holder) = self.holders.get(target) else {
+                continue;
+            };
+            let copies = if version.is_scheduled {
+                &mut scheduled
+            } else {
+                &mut by_hand
+            };
             copies.push(DataCopy {
                 target: target.to_owned(),
                 tool: holder.tool.to_owned(),
@@ -202,7 +265,8 @@ impl Judge<'_> {
                 is_current: version.is_current,
             });
         }
-        // Until its target is read, a copy is as it was. After that, only the reading says whether it still exists.
+        // Until its target is read, a copy is as it was. After that, only the reading says whether
+        // it still exists.
         if let Some(old) = &remembered.copy
             && let Some(holder) = self.holders.get(&old.target)
             && holder.read.is_none()
@@ -212,13 +276,24 @@ impl Judge<'_> {
         let scheduled = scheduled.into_iter().max_by_key(|copy| copy.rank(self.now));
         remembered.copy = match (&scheduled, remembered.copy.take()) {
             (Some(new), _) if new.place != Location::SamePool => Some(new.clone()),
-            // The old copy has turned out to be on the same pool, or to hold nothing. So no copy was lost.
-            (Some(new), Some(old)) if old.target == new.target && old.place == Location::Unknown => None,
+            // The old copy has turned out to be on the same pool, or to hold nothing. So no copy
+            // was lost.
+            (Some(new), Some(old))
+                if old.target == new.target && old.place == Location::Unknown =>
+            {
+                None
+            }
             (_, Some(old)) if found.refuted.contains(&(old.target.as_str(), old.time)) => None,
-            (_, Some(old)) => Some(DataCopy { is_current: false, ..old }),
+            (_, Some(old)) => Some(DataCopy {
+                is_current: false,
+                ..old
+            }),
             (_, None) => None,
         };
-        scheduled.into_iter().chain(by_hand).max_by_key(|copy| copy.rank(self.now))
+        scheduled
+            .into_iter()
+            .chain(by_hand)
+            .max_by_key(|copy| copy.rank(self.now))
     }
 }
 
@@ -237,6 +312,9 @@ fn main_doubt<'a>(found: &Matches<'a>, best: Option<&'a DataCopy>) -> Option<Why
 
 /// The first reason why the data has no copy. One that names a target helps the user more.
 fn main_cause<'a>(found: &Matches<'a>) -> Why<'a> {
-    let first = found.causes.iter().max_by_key(|(reason, target)| (Reverse(*reason), target.is_some()));
+    let first = found
+        .causes
+        .iter()
+        .max_by_key(|(reason, target)| (Reverse(*reason), target.is_some()));
     first.copied().unwrap_or((Reason::NotIncluded, None))
 }

@@ -10,7 +10,8 @@ use crate::parse::shell;
 const PLAIN: &str = "| || && ; . [ ] backup bzip2 cd cf compose copy create czf cjf cJf cvf cvzf czvf dbctl exec gzip pigz run save \
                      send snapshot source sync test xz zcf zcvf zstd";
 /// A name that follows one of these is that of a user, a container or a database.
-const BEFORE_NAMES: &str = "- -u -U -n -c --user --tag --host exec su pg_dump mysqldump mariadb-dump rsnapshot";
+const BEFORE_NAMES: &str =
+    "- -u -U -n -c --user --tag --host exec su pg_dump mysqldump mariadb-dump rsnapshot";
 /// Options with one of these in their name may be followed by a secret.
 const SECRET: [&str; 6] = ["auth", "cred", "key", "pass", "secret", "token"];
 /// Stands for what is not shown.
@@ -26,19 +27,29 @@ pub(super) struct CronLine<'l> {
 }
 
 impl CronLine<'_> {
-    /// What to do, a line each. `{name}` stands for the target; `exporter` is the command that starts this program.
+    /// What to do, a line each. `{name}` stands for the target; `exporter` is the command that
+    /// starts this program.
     pub(super) fn advice(&self, exporter: &str) -> Vec<String> {
         let (outline, is_root) = (shell::outline(self.command), self.user == "root");
         let shown = shown(self.command);
         // What the shell of cron does, it would do as root.
         let needs_shell = outline.is_compound
-            || (!is_root && (outline.has_redirection || self.command.contains(['$', '~', '*', '`'])));
+            || (!is_root
+                && (outline.has_redirection || self.command.contains(['$', '~', '*', '`'])));
         let command = match needs_shell {
             true => format!("bash -o pipefail -c '{}'", shown.replace('\'', r"'\''")),
             false => shown.clone(),
         };
-        let as_user = if is_root { String::new() } else { format!("/sbin/runuser -u {} -- ", self.user) };
-        let user = if self.is_of_system || !is_root { " root" } else { "" };
+        let as_user = if is_root {
+            String::new()
+        } else {
+            format!("/sbin/runuser -u {} -- ", self.user)
+        };
+        let user = if self.is_of_system || !is_root {
+            " root"
+        } else {
+            ""
+        };
         let first = match (is_root, self.is_of_system) {
             (true, _) => "So that the exporter sees how it ends, change the line to:",
             (false, true) => "Only root can record how it ends. Change the line to:",
@@ -46,9 +57,13 @@ impl CronLine<'_> {
                 "Only root can record how it ends. Move the line, with its variables, to a file in /etc/cron.d:"
             }
         };
-        let line = format!("  {}{user} {exporter} run --target {{name}} -- {as_user}{command}", self.schedule);
-        let rest =
-            shown.ends_with(REST).then(|| format!("{REST} is the rest of your command, which may have a password."));
+        let line = format!(
+            "  {}{user} {exporter} run --target {{name}} -- {as_user}{command}",
+            self.schedule
+        );
+        let rest = shown
+            .ends_with(REST)
+            .then(|| format!("{REST} is the rest of your command, which may have a password."));
         [first.to_owned(), line].into_iter().chain(rest).collect()
     }
 }
@@ -62,7 +77,10 @@ fn shown(command: &str) -> String {
         } else if !bare.is_empty() && !is_harmless(bare, before) {
             return format!("{}{REST}", &command[..end]);
         }
-        (end, before) = (end + word.len(), if bare.is_empty() { before } else { name(bare) });
+        (end, before) = (
+            end + word.len(),
+            if bare.is_empty() { before } else { name(bare) },
+        );
     }
     command[..end].trim_end().to_owned()
 }
@@ -70,24 +88,36 @@ fn shown(command: &str) -> String {
 fn is_harmless(word: &str, before: &str) -> bool {
     let has = |list: &str, word| list.split(' ').any(|known| known == word);
     let is_secret = |name: &str| {
-        SECRET.iter().any(|part| name.to_lowercase().contains(part)) && !name.to_lowercase().ends_with("file")
+        SECRET.iter().any(|part| name.to_lowercase().contains(part))
+            && !name.to_lowercase().ends_with("file")
     };
-    let is_name = |word: &str| word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+    let is_name = |word: &str| {
+        word.bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+    };
     if let Some((_, target)) = word.rsplit_once(['<', '>']) {
-        return word.len() - target.len() <= 3 && (["", "&1", "&2"].contains(&target) || is_place(target));
+        return word.len() - target.len() <= 3
+            && (["", "&1", "&2"].contains(&target) || is_place(target));
     }
     match (word.split_once('='), word.strip_prefix('-')) {
-        (Some((name, value)), _) => is_name(name) && !is_secret(name) && is_place(value.trim_matches(['"', '\''])),
+        (Some((name, value)), _) => {
+            is_name(name) && !is_secret(name) && is_place(value.trim_matches(['"', '\'']))
+        }
         (None, Some(long)) if long.starts_with('-') => {
             is_name(long) && (!is_secret(long) || long.ends_with("no-password"))
         }
         // `-pPASSWORD`, `-aPASSWORD` of the clients of databases.
-        (None, Some(short)) => is_name(short) && (short.len() <= 1 || (short.len() <= 5 && !short.contains('p'))),
+        (None, Some(short)) => {
+            is_name(short) && (short.len() <= 1 || (short.len() <= 5 && !short.contains('p')))
+        }
         (None, None) => {
-            let is_number = word.len() <= 3 && word.starts_with(|letter: char| letter.is_ascii_digit());
+            let is_number =
+                word.len() <= 3 && word.starts_with(|letter: char| letter.is_ascii_digit());
             let is_program = is_known(word) || (is_launcher(word) && name(word) != "sshpass");
-            let is_named =
-                is_name(word) && (has(BEFORE_NAMES, before) || is_program || (is_number && !has("-p -a", before)));
+            let is_named = is_name(word)
+                && (has(BEFORE_NAMES, before)
+                    || is_program
+                    || (is_number && !has("-p -a", before)));
             is_named || has(PLAIN, word) || is_place(word) || word.starts_with(r"+\%")
         }
     }
@@ -95,11 +125,21 @@ fn is_harmless(word: &str, before: &str) -> bool {
 
 /// Whether a word is a path, a dataset, or an address without a password.
 fn is_place(word: &str) -> bool {
-    let is_plain = word.chars().all(|letter| letter.is_alphanumeric() || "/._-~*$({}):@".contains(letter));
-    let backend = UNREADABLE.iter().find_map(|backend| word.strip_prefix(backend));
-    let has_password = backend.unwrap_or(word).rsplit_once('@').is_some_and(|(user, _)| user.contains(':'));
+    let is_plain = word
+        .chars()
+        .all(|letter| letter.is_alphanumeric() || "/._-~*$({}):@".contains(letter));
+    let backend = UNREADABLE
+        .iter()
+        .find_map(|backend| word.strip_prefix(backend));
+    let has_password = backend
+        .unwrap_or(word)
+        .rsplit_once('@')
+        .is_some_and(|(user, _)| user.contains(':'));
     let is_path = word.starts_with('/') || word.starts_with("~/") || word.starts_with("./");
     // Random keys have capital letters.
     let is_relative = word.contains('/') && !word.contains(char::is_uppercase);
-    is_plain && !has_password && !word.contains("://") && (is_path || is_relative || backend.is_some())
+    is_plain
+        && !has_password
+        && !word.contains("://")
+        && (is_path || is_relative || backend.is_some())
 }

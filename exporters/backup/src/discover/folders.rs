@@ -37,7 +37,8 @@ const LEFT_OUT: &[&str] = &[
 const DEEPEST: usize = 5;
 /// More folders are not looked at.
 const MOST_FOLDERS: usize = 50_000;
-/// How long the search may take (seconds). It ends before the deadline of all searches, and can say where.
+/// How long the search may take (seconds). It ends before the deadline of all searches, and can say
+/// where.
 const SECONDS: u64 = 20;
 
 /// Looks through the folders near the root first. Links are not followed.
@@ -48,18 +49,27 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
     while let Some((folder, depth)) = folders.pop_front() {
         seen += 1;
         if seen > MOST_FOLDERS || began.elapsed().as_secs() >= SECONDS {
-            let message =
-                format!("directories: stopped at /{} after {} s", folder.display(), began.elapsed().as_secs());
+            let message = format!(
+                "directories: stopped at /{} after {} s",
+                folder.display(),
+                began.elapsed().as_secs()
+            );
             lock(findings).unread.push(message);
             break;
         }
         match Content::read(&paths.root.join(&folder)) {
             Ok(content) if content.is_repository() => {
-                lock(findings).repositories.push(format!("/{}", folder.display()));
+                lock(findings)
+                    .repositories
+                    .push(format!("/{}", folder.display()));
             }
             Ok(content) if depth < DEEPEST => {
                 let below = content.folders.into_iter().map(|name| folder.join(name));
-                folders.extend(below.filter(|path| !is_left_out(path)).map(|path| (path, depth + 1)));
+                folders.extend(
+                    below
+                        .filter(|path| !is_left_out(path))
+                        .map(|path| (path, depth + 1)),
+                );
             }
             Err(failure) if failure.kind == FailureKind::Denied => denied.push(folder),
             Err(failure) if failure.kind != FailureKind::Absent => unread(findings, &failure),
@@ -67,7 +77,11 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
         }
     }
     if let Some(first) = denied.first() {
-        let message = format!("{} directories, such as /{}: permission denied", denied.len(), first.display());
+        let message = format!(
+            "{} directories, such as /{}: permission denied",
+            denied.len(),
+            first.display()
+        );
         lock(findings).unread.push(message);
     }
 }
@@ -89,7 +103,9 @@ impl Content {
         let mut content = Content::default();
         for entry in fs::read_dir(folder).map_err(failed)? {
             let entry = entry.map_err(failed)?;
-            let Ok(name) = entry.file_name().into_string() else { continue };
+            let Ok(name) = entry.file_name().into_string() else {
+                continue;
+            };
             content.has_config |= name == "config";
             if entry.file_type().map_err(failed)?.is_dir() {
                 content.folders.push(name);
@@ -101,6 +117,8 @@ impl Content {
     /// restic, "Repository Layout".
     fn is_repository(&self) -> bool {
         self.has_config
-            && ["data", "keys", "snapshots"].iter().all(|name| self.folders.iter().any(|found| found == name))
+            && ["data", "keys", "snapshots"]
+                .iter()
+                .all(|name| self.folders.iter().any(|found| found == name))
     }
 }

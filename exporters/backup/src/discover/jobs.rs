@@ -21,8 +21,12 @@ const CRONTAB_LIMIT: usize = 256 * 1024;
 /// So many files are read to see what jobs do.
 const MOST_FILES: usize = 2000;
 /// Folders whose scripts cron runs, and how often.
-const PERIODIC: [(&str, &str); 4] =
-    [("etc/cron.hourly", "1h"), ("etc/cron.daily", "24h"), ("etc/cron.weekly", "7d"), ("etc/cron.monthly", "31d")];
+const PERIODIC: [(&str, &str); 4] = [
+    ("etc/cron.hourly", "1h"),
+    ("etc/cron.daily", "24h"),
+    ("etc/cron.weekly", "7d"),
+    ("etc/cron.monthly", "31d"),
+];
 /// Where the crontabs of users are: in Debian, and in other distributions.
 const OF_USERS: [&str; 2] = ["var/spool/cron/crontabs", "var/spool/cron"];
 
@@ -55,7 +59,9 @@ pub(crate) enum Times {
 impl Times {
     /// Those of a cron expression, unless the exporter would refuse it: cron also has `@reboot`.
     fn cron(expression: &str, zone: Option<&str>) -> Times {
-        let schedule = zone.map_or(Ok(TimeZone::UTC), time_zone).and_then(|zone| Schedule::parse(expression, &zone));
+        let schedule = zone
+            .map_or(Ok(TimeZone::UTC), time_zone)
+            .and_then(|zone| Schedule::parse(expression, &zone));
         match schedule {
             Ok(_) => Times::Cron(expression.to_owned(), zone.map(str::to_owned)),
             Err(_) => Times::Unknown,
@@ -69,13 +75,26 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
     // The `PATH` of cron has only /usr/bin and /bin.
     let has = |path: &str| root.entry(path).is_ok_and(|entry| entry != Entry::Absent);
     let is_local = has(&BY_HAND[1..]) && !has("usr/bin/gjallarhorn-exporter");
-    let exporter = if is_local { BY_HAND } else { "gjallarhorn-exporter" };
-    let mut search = Search { root: &root, exporter, scripts: Scripts::new(&root, MOST_FILES), findings };
+    let exporter = if is_local {
+        BY_HAND
+    } else {
+        "gjallarhorn-exporter"
+    };
+    let mut search = Search {
+        root: &root,
+        exporter,
+        scripts: Scripts::new(&root, MOST_FILES),
+        findings,
+    };
     lock(findings).mounts = covers::mounts(&root);
     search.timers();
     search.crontabs();
     search.periodic();
-    search.scripts.unread.iter().for_each(|failure| unread(findings, failure));
+    search
+        .scripts
+        .unread
+        .iter()
+        .for_each(|failure| unread(findings, failure));
 }
 
 struct Search<'r> {
@@ -100,17 +119,31 @@ impl Search<'_> {
     }
 
     fn timer(&mut self, name: &str) -> Result<(), Failure> {
-        let Some(timer) = systemd::settings(self.root, name)? else { return Ok(()) };
+        let Some(timer) = systemd::settings(self.root, name)? else {
+            return Ok(());
+        };
         let short = name.trim_end_matches(".timer");
-        let service = timer.get("Timer", "Unit").map_or_else(|| format!("{short}.service"), str::to_owned);
-        let Some(unit) = systemd::settings(self.root, &service)? else { return Ok(()) };
+        let service = timer
+            .get("Timer", "Unit")
+            .map_or_else(|| format!("{short}.service"), str::to_owned);
+        let Some(unit) = systemd::settings(self.root, &service)? else {
+            return Ok(());
+        };
         let times = match timer.all("Timer", "OnCalendar")[..] {
             [event] => calendar::cron(event).map(|(cron, zone)| Times::cron(&cron, zone)),
             _ => None,
         };
-        let instance = service.split_once('@').map_or("", |(_, rest)| rest.trim_end_matches(".service"));
+        let instance = service
+            .split_once('@')
+            .map_or("", |(_, rest)| rest.trim_end_matches(".service"));
         let work = self.service(&unit, instance);
-        self.add(name, short, times.unwrap_or(Times::Unknown), work, self.before("the command in `ExecStart=`"));
+        self.add(
+            name,
+            short,
+            times.unwrap_or(Times::Unknown),
+            work,
+            self.before("the command in `ExecStart=`"),
+        );
         Ok(())
     }
 
@@ -119,17 +152,27 @@ impl Search<'_> {
         let (mut variables, mut work) = (Variables::default(), Work::default());
         let values = |key: &str| {
             let values = unit.all("Service", key).into_iter();
-            values.map(|value| value.replace("%i", instance).replace("%I", instance)).collect::<Vec<_>>()
+            values
+                .map(|value| value.replace("%i", instance).replace("%I", instance))
+                .collect::<Vec<_>>()
         };
         variables.set("HOME", &home(unit.get("Service", "User").unwrap_or("root")));
-        variables.set("PWD", unit.get("Service", "WorkingDirectory").unwrap_or("/"));
+        variables.set(
+            "PWD",
+            unit.get("Service", "WorkingDirectory").unwrap_or("/"),
+        );
         for line in values("Environment") {
-            self.scripts.run(&format!("export {line}"), &mut variables, &mut work);
+            self.scripts
+                .run(&format!("export {line}"), &mut variables, &mut work);
         }
         for file in values("EnvironmentFile") {
-            self.scripts.settings(file.trim_start_matches('-'), &mut variables, &mut work);
+            self.scripts
+                .settings(file.trim_start_matches('-'), &mut variables, &mut work);
         }
-        for line in ["ExecStartPre", "ExecStart", "ExecStartPost"].into_iter().flat_map(values) {
+        for line in ["ExecStartPre", "ExecStart", "ExecStartPost"]
+            .into_iter()
+            .flat_map(values)
+        {
             // systemd.service(5), "Special executable prefixes".
             let line = line.trim_start_matches(['@', '-', ':', '+', '!', '|']);
             self.scripts.run(line, &mut variables, &mut work);
@@ -151,20 +194,40 @@ impl Search<'_> {
 
     /// Reads a crontab: that of a user, or one of the system.
     fn crontab(&mut self, path: &str, user: Option<&str>) {
-        let text = self.or_unread(absent_is(String::new(), text_of(self.root, path, CRONTAB_LIMIT)));
+        let text = self.or_unread(absent_is(
+            String::new(),
+            text_of(self.root, path, CRONTAB_LIMIT),
+        ));
         let mut variables = Variables::default();
-        let lines = text.lines().filter_map(|text| Some((text, crontab::lines(text, user.is_none()).next()?)));
+        let lines = text
+            .lines()
+            .filter_map(|text| Some((text, crontab::lines(text, user.is_none()).next()?)));
         for (text, line) in lines {
             match line {
                 Line::Variable(name, value) => variables.set(name, value),
                 Line::Command { schedule, command } => {
-                    let (is_of_system, user) = (user.is_none(), user.or_else(|| crontab::user(text)).unwrap_or("root"));
+                    let (is_of_system, user) = (
+                        user.is_none(),
+                        user.or_else(|| crontab::user(text)).unwrap_or("root"),
+                    );
                     let (mut own, mut work) = (variables.clone(), Work::default());
                     own.set("HOME", variables.get("HOME").unwrap_or(&home(user)));
                     self.scripts.run(command, &mut own, &mut work);
-                    let advice = CronLine { schedule: &schedule, user, is_of_system, command }.advice(self.exporter);
+                    let advice = CronLine {
+                        schedule: &schedule,
+                        user,
+                        is_of_system,
+                        command,
+                    }
+                    .advice(self.exporter);
                     let name = path.strip_prefix("etc/cron.d/").unwrap_or_default();
-                    self.add(&format!("/{path}"), name, Times::cron(&schedule, variables.get("CRON_TZ")), work, advice);
+                    self.add(
+                        &format!("/{path}"),
+                        name,
+                        Times::cron(&schedule, variables.get("CRON_TZ")),
+                        work,
+                        advice,
+                    );
                 }
             }
         }
@@ -173,17 +236,30 @@ impl Search<'_> {
     /// The advice for a job that is no line of cron.
     fn before(&self, what: &str) -> Vec<String> {
         let first = format!("So that the exporter sees how it ends, write before {what}:");
-        vec![first, format!("  {} run --target {{name}} --", self.exporter)]
+        vec![
+            first,
+            format!("  {} run --target {{name}} --", self.exporter),
+        ]
     }
 
     fn periodic(&mut self) {
         for (folder, every) in PERIODIC {
             for name in self.list(folder).iter().filter(|name| is_run(name)) {
                 let (file, mut work) = (format!("/{folder}/{name}"), Work::default());
-                self.scripts.run(&format!("HOME=/root PWD=/ {file}"), &mut Variables::default(), &mut work);
+                self.scripts.run(
+                    &format!("HOME=/root PWD=/ {file}"),
+                    &mut Variables::default(),
+                    &mut work,
+                );
                 // The command in the script is recorded, not the script.
                 work.is_in_script = false;
-                self.add(&file, name, Times::Every(every), work, self.before("the command"));
+                self.add(
+                    &file,
+                    name,
+                    Times::Every(every),
+                    work,
+                    self.before("the command"),
+                );
             }
         }
     }
@@ -202,20 +278,34 @@ impl Search<'_> {
 
     /// Adds a job if it makes backups.
     fn add(&self, file: &str, name: &str, times: Times, work: Work, advice: Vec<String>) {
-        if !work.programs.is_empty() || !work.repositories.is_empty() || !work.recorded_as.is_empty() {
+        if !work.programs.is_empty()
+            || !work.repositories.is_empty()
+            || !work.recorded_as.is_empty()
+        {
             let program = work.programs.first().copied().unwrap_or("backup");
             let name = if name.is_empty() { program } else { name }.to_owned();
-            lock(self.findings).jobs.push(Job { file: file.to_owned(), name, times, work, advice });
+            lock(self.findings).jobs.push(Job {
+                file: file.to_owned(),
+                name,
+                times,
+                work,
+                advice,
+            });
         }
     }
 }
 
 /// The usual home folder of a user.
 fn home(user: &str) -> String {
-    if user == "root" { "/root".to_owned() } else { ["/home", user].join("/") }
+    if user == "root" {
+        "/root".to_owned()
+    } else {
+        ["/home", user].join("/")
+    }
 }
 
 /// Whether cron runs a file with this name: run-parts(8).
 fn is_run(name: &str) -> bool {
-    name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_')
+    name.chars()
+        .all(|letter| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_')
 }

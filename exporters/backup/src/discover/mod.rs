@@ -1,11 +1,15 @@
-//! `discover backup`: looks for backups on this machine, and prints the section of the configuration that watches them.
+//! `discover backup`: looks for backups on this machine, and prints the section of the
+//! configuration that watches them.
 //!
-//! - [`jobs`]: timers of systemd and lines of cron that make backups. [`script`]: what their commands do.
-//! - [`folders`]: restic repositories. [`zfs`]: datasets of ZFS with snapshots. [`cluster`]: backups of Kubernetes.
+//! - [`jobs`]: timers of systemd and lines of cron that make backups. [`script`]: what their
+//!   commands do.
+//! - [`folders`]: restic repositories. [`zfs`]: datasets of ZFS with snapshots. [`cluster`]:
+//!   backups of Kubernetes.
 //! - [`proposals`]: the targets for jobs and repositories. [`section`]: the text.
 //!
-//! Of a command only the name of its program is printed, the address of its repository without the user, and the names of files: the rest
-//! may contain passwords. [`cron_line`] shows a line of cron as far as it cannot.
+//! Of a command only the name of its program is printed, the address of its repository without the
+//! user, and the names of files: the rest may contain passwords. [`cron_line`] shows a line of cron
+//! as far as it cannot.
 
 use std::path::Path;
 use std::sync::mpsc::{RecvTimeoutError, channel};
@@ -41,7 +45,8 @@ pub use section::NewTarget;
 /// How long all searches together may take.
 const DEADLINE: Duration = Duration::from_secs(30);
 
-/// What was found so far. The searches add to it while they run: one that hangs loses only what it has not found yet.
+/// What was found so far. The searches add to it while they run: one that hangs loses only what it
+/// has not found yet.
 #[derive(Default)]
 pub(crate) struct Findings {
     pub(crate) jobs: Vec<Job>,
@@ -74,8 +79,8 @@ const SEARCHES: [Search; 4] = [
     ("the cluster", cluster::search),
 ];
 
-/// Looks for backups on the machine below `root`, and returns the section of the configuration that watches those which `config` does
-/// not have yet. Blocks for at most half a minute.
+/// Looks for backups on the machine below `root`, and returns the section of the configuration that
+/// watches those which `config` does not have yet. Blocks for at most half a minute.
 #[must_use]
 pub fn text(config: &Config, root: &Path, state: &Path) -> String {
     section::text(search(root, state), config)
@@ -88,7 +93,11 @@ pub fn targets(config: &Config, root: &Path, state: &Path) -> Vec<NewTarget> {
 }
 
 fn search(root: &Path, state: &Path) -> Findings {
-    let paths = Paths { root: root.to_owned(), state: state.to_owned(), target: String::new() };
+    let paths = Paths {
+        root: root.to_owned(),
+        state: state.to_owned(),
+        target: String::new(),
+    };
     let findings = Arc::new(Shared::default());
     let (sender, ended) = channel();
     for (about, search) in SEARCHES {
@@ -108,6 +117,10 @@ fn search(root: &Path, state: &Path) -> Findings {
         }
     }
     let mut findings = std::mem::take(&mut *lock(&findings));
-    findings.unread.extend(running.iter().map(|about| format!("{about}: stopped after {} s", DEADLINE.as_secs())));
+    findings.unread.extend(
+        running
+            .iter()
+            .map(|about| format!("{about}: stopped after {} s", DEADLINE.as_secs())),
+    );
     findings
 }

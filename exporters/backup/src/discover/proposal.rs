@@ -24,10 +24,18 @@ pub(crate) struct Proposal {
 
 /// A name of letters, digits, `-`, `_` and `.`.
 pub(super) fn clean(name: &str) -> String {
-    let is_good = |letter: char| letter.is_ascii_alphanumeric() || ['-', '_', '.'].contains(&letter);
-    let name: String =
-        name.chars().map(|letter| if is_good(letter) { letter } else { '-' }).take(LONGEST_NAME).collect();
-    if name.is_empty() { "backup".to_owned() } else { name }
+    let is_good =
+        |letter: char| letter.is_ascii_alphanumeric() || ['-', '_', '.'].contains(&letter);
+    let name: String = name
+        .chars()
+        .map(|letter| if is_good(letter) { letter } else { '-' })
+        .take(LONGEST_NAME)
+        .collect();
+    if name.is_empty() {
+        "backup".to_owned()
+    } else {
+        name
+    }
 }
 
 /// A text as YAML has it on one line.

@@ -45,7 +45,8 @@ pub(crate) struct Work {
     pub(crate) recorded_as: BTreeSet<String>,
     /// The file with the credentials for a server, if it has read one.
     pub(crate) credentials_file: Option<String>,
-    /// Whether a program is one of several commands in a script, which may end well when the program does not.
+    /// Whether a program is one of several commands in a script, which may end well when the
+    /// program does not.
     pub(crate) is_in_script: bool,
 }
 
@@ -60,10 +61,14 @@ struct Place {
     is_elsewhere: bool,
 }
 
-/// The repository with its address as the configuration shows it. `None` if the exporter cannot read such a repository.
+/// The repository with its address as the configuration shows it. `None` if the exporter cannot
+/// read such a repository.
 fn readable(repository: Repository) -> Option<Repository> {
     let address: Address = repository.address.trim_end_matches('/').parse().ok()?;
-    Some(Repository { address: address.to_string(), ..repository })
+    Some(Repository {
+        address: address.to_string(),
+        ..repository
+    })
 }
 
 /// The text of a file, also with a comment in another encoding.
@@ -71,7 +76,11 @@ pub(super) fn text_of(root: &Root, path: &str, limit: usize) -> Result<String, F
     match root.text_of_file(path, limit) {
         Err(failure) if failure.kind == FailureKind::Malformed => {
             let bytes = root.read(path, limit)?;
-            if bytes.contains(&0) { Err(failure) } else { Ok(String::from_utf8_lossy(&bytes).into_owned()) }
+            if bytes.contains(&0) {
+                Err(failure)
+            } else {
+                Ok(String::from_utf8_lossy(&bytes).into_owned())
+            }
         }
         text => text,
     }
@@ -92,7 +101,13 @@ pub(super) struct Scripts<'r> {
 
 impl<'r> Scripts<'r> {
     pub(super) fn new(root: &'r Root, files: usize) -> Scripts<'r> {
-        Scripts { root, files, starts: 0, texts: BTreeMap::new(), unread: Vec::new() }
+        Scripts {
+            root,
+            files,
+            starts: 0,
+            texts: BTreeMap::new(),
+            unread: Vec::new(),
+        }
     }
 
     /// Adds to `work` what the commands of `text` do.
@@ -110,30 +125,52 @@ impl<'r> Scripts<'r> {
     fn text(&mut self, text: &str, variables: &mut Variables, work: &mut Work, place: Place) {
         if place.depth <= DEEPEST && self.starts > 0 {
             self.starts -= 1;
-            let place = Place { depth: place.depth + 1, ..place };
-            shell::commands(text, variables, |words, variables| self.command(words, variables, work, place));
+            let place = Place {
+                depth: place.depth + 1,
+                ..place
+            };
+            shell::commands(text, variables, |words, variables| {
+                self.command(words, variables, work, place)
+            });
         }
     }
 
-    fn command(&mut self, mut words: &[String], variables: &mut Variables, work: &mut Work, mut place: Place) {
+    fn command(
+        &mut self,
+        mut words: &[String],
+        variables: &mut Variables,
+        work: &mut Work,
+        mut place: Place,
+    ) {
         while let Some(inner) = wrapped(words) {
-            work.recorded_as.extend(backup_program::recorded_as(words).map(str::to_owned));
-            inner.arguments.iter().for_each(|word| _ = variables.assign(word));
+            work.recorded_as
+                .extend(backup_program::recorded_as(words).map(str::to_owned));
+            inner
+                .arguments
+                .iter()
+                .for_each(|word| _ = variables.assign(word));
             place.is_elsewhere |= inner.is_elsewhere;
             match inner.command {
                 Command::Text(text) => {
                     place.is_in_script |= shell::outline(&text).commands.len() > 1;
                     return self.text(&text, variables, work, place);
                 }
-                Command::Words(_) if inner.image.is_some() && backup_program::find(words).is_some() => break,
+                Command::Words(_)
+                    if inner.image.is_some() && backup_program::find(words).is_some() =>
+                {
+                    break;
+                }
                 Command::Words(next) => words = next,
             }
         }
         let words_of: Vec<&str> = words.iter().map(String::as_str).collect();
         match (backup_program::find(words), &words_of[..]) {
-            (Some((program, _)), _) if place.is_of_system && backup_program::is_general(program) => {}
+            (Some((program, _)), _)
+                if place.is_of_system && backup_program::is_general(program) => {}
             (Some((program, arguments)), _) => {
-                if !["restic", "rustic"].contains(&program) || !self.restic(arguments, variables, work, place) {
+                if !["restic", "rustic"].contains(&program)
+                    || !self.restic(arguments, variables, work, place)
+                {
                     work.programs.insert(program);
                     if !place.is_elsewhere {
                         work.originals.extend(covers::originals(program, arguments));
@@ -142,33 +179,56 @@ impl<'r> Scripts<'r> {
                 }
             }
             _ if place.is_elsewhere => {}
-            (None, [".", file, ..] | ["source", file, ..]) => self.source(file, variables, work, place),
+            (None, [".", file, ..] | ["source", file, ..]) => {
+                self.source(file, variables, work, place)
+            }
             // `export $(cat FILE)`.
-            (None, ["cat" | "grep", .., file]) if file.ends_with("env") => self.source(file, variables, work, place),
+            (None, ["cat" | "grep", .., file]) if file.ends_with("env") => {
+                self.source(file, variables, work, place)
+            }
             (None, ["cd", folder]) => variables.set("PWD", &absolute(folder, variables)),
-            (None, [program, ..]) if !backup_program::is_known(program) => self.script(words, variables, work, place),
+            (None, [program, ..]) if !backup_program::is_known(program) => {
+                self.script(words, variables, work, place)
+            }
             (None, _) => {}
         }
     }
 
     /// Notes the repository of a backup with restic. Returns whether that shows when the job ran.
-    fn restic(&mut self, arguments: &[String], variables: &Variables, work: &mut Work, place: Place) -> bool {
+    fn restic(
+        &mut self,
+        arguments: &[String],
+        variables: &Variables,
+        work: &mut Work,
+        place: Place,
+    ) -> bool {
         let mut variables = variables.clone();
-        let file = option(arguments, &["--repository-file"]).or_else(|| variables.get("RESTIC_REPOSITORY_FILE"));
+        let file = option(arguments, &["--repository-file"])
+            .or_else(|| variables.get("RESTIC_REPOSITORY_FILE"));
         if let Some(address) = file.and_then(|file| self.read(file)) {
             variables.set("RESTIC_REPOSITORY", address.trim());
         }
         let address = backup_program::address(arguments, &variables).unwrap_or_default();
-        let backend = UNREADABLE.iter().find(|backend| address.starts_with(*backend));
-        work.reasons.extend(backend.map(|backend| format!("The exporter cannot read a repository at `{backend}`.")));
+        let backend = UNREADABLE
+            .iter()
+            .find(|backend| address.starts_with(*backend));
+        work.reasons.extend(
+            backend.map(|backend| format!("The exporter cannot read a repository at `{backend}`.")),
+        );
         let repository = backup_program::repository(arguments, &variables).and_then(readable);
-        let Some(repository) = repository.filter(|_| !place.is_elsewhere) else { return false };
+        let Some(repository) = repository.filter(|_| !place.is_elsewhere) else {
+            return false;
+        };
         if arguments.iter().any(|word| word == "--skip-if-unchanged") {
-            work.reasons.insert("With `--skip-if-unchanged` the repository does not show that the job ran.".to_owned());
+            work.reasons.insert(
+                "With `--skip-if-unchanged` the repository does not show that the job ran."
+                    .to_owned(),
+            );
             work.quiet.push(repository.address);
             return false;
         }
-        let group_by = option(arguments, &["-g", "--group-by"]).filter(|by| !by.contains('$') && *by != "host,paths");
+        let group_by = option(arguments, &["-g", "--group-by"])
+            .filter(|by| !by.contains('$') && *by != "host,paths");
         work.group_by = group_by.map(str::to_owned).or(work.group_by.take());
         work.repositories.push(repository);
         true
@@ -177,30 +237,71 @@ impl<'r> Scripts<'r> {
     /// Reads the script that a command starts.
     fn script(&mut self, words: &[String], variables: &Variables, work: &mut Work, place: Place) {
         // A file without `#!` is run by the shell too.
-        let is_script =
-            |text: &str| text.lines().next().is_some_and(|line| !line.starts_with("#!") || line.contains("sh"));
-        let Some((path, text)) = self.find(&words[0], variables).filter(|(_, text)| is_script(text)) else { return };
-        let is_of_system = !path.starts_with("/usr/local/") && OF_SYSTEM.iter().any(|folder| path.starts_with(folder));
+        let is_script = |text: &str| {
+            text.lines()
+                .next()
+                .is_some_and(|line| !line.starts_with("#!") || line.contains("sh"))
+        };
+        let Some((path, text)) = self
+            .find(&words[0], variables)
+            .filter(|(_, text)| is_script(text))
+        else {
+            return;
+        };
+        let is_of_system = !path.starts_with("/usr/local/")
+            && OF_SYSTEM.iter().any(|folder| path.starts_with(folder));
         let mut variables = variables.clone();
         variables.set_arguments(&[&[path], &words[1..]].concat());
-        self.text(&text, &mut variables, work, Place { is_of_system, is_in_script: true, ..place });
+        self.text(
+            &text,
+            &mut variables,
+            work,
+            Place {
+                is_of_system,
+                is_in_script: true,
+                ..place
+            },
+        );
     }
 
     /// Reads a file whose variables stay.
     fn source(&mut self, file: &str, variables: &mut Variables, work: &mut Work, place: Place) {
-        let Some((path, text)) = self.find(file, variables) else { return };
-        let is_of_system = place.is_of_system || (path.contains("/lib/") && !path.starts_with("/usr/local/"));
-        if CREDENTIALS.iter().any(|name| text.contains(&format!("{name}="))) {
+        let Some((path, text)) = self.find(file, variables) else {
+            return;
+        };
+        let is_of_system =
+            place.is_of_system || (path.contains("/lib/") && !path.starts_with("/usr/local/"));
+        if CREDENTIALS
+            .iter()
+            .any(|name| text.contains(&format!("{name}=")))
+        {
             work.credentials_file = Some(path);
         }
-        self.text(&text, variables, work, Place { is_of_system, is_in_script: true, ..place });
+        self.text(
+            &text,
+            variables,
+            work,
+            Place {
+                is_of_system,
+                is_in_script: true,
+                ..place
+            },
+        );
     }
 
     /// The path and the text of a file that a command names.
     fn find(&mut self, name: &str, variables: &Variables) -> Option<(String, Rc<str>)> {
-        let folders = variables.get("PATH").unwrap_or_default().split(':').chain(PATH.split(':'));
-        let in_path = folders.filter(|_| !name.contains('/')).map(|folder| format!("{folder}/{name}"));
-        in_path.chain([absolute(name, variables)]).find_map(|path| self.read(&path).map(|text| (path, text)))
+        let folders = variables
+            .get("PATH")
+            .unwrap_or_default()
+            .split(':')
+            .chain(PATH.split(':'));
+        let in_path = folders
+            .filter(|_| !name.contains('/'))
+            .map(|folder| format!("{folder}/{name}"));
+        in_path
+            .chain([absolute(name, variables)])
+            .find_map(|path| self.read(&path).map(|text| (path, text)))
     }
 
     /// The text of a file; `None` for a program, a folder and what does not exist.
@@ -208,12 +309,15 @@ impl<'r> Scripts<'r> {
         if let Some(known) = self.texts.get(path) {
             return known.clone();
         }
-        let below = path.strip_prefix('/').filter(|path| self.files > 0 && !path.contains('$'))?;
+        let below = path
+            .strip_prefix('/')
+            .filter(|path| self.files > 0 && !path.contains('$'))?;
         let text = match text_of(self.root, below, SCRIPT_LIMIT) {
             Ok(text) => Some(Rc::from(text)),
             Err(failure) if failure.kind == FailureKind::Absent => return None,
             Err(failure) => {
-                self.unread.extend(Some(failure).filter(|failure| failure.kind == FailureKind::Denied));
+                self.unread
+                    .extend(Some(failure).filter(|failure| failure.kind == FailureKind::Denied));
                 None
             }
         };
@@ -225,6 +329,14 @@ impl<'r> Scripts<'r> {
 
 /// A path as seen from the folder in which the job works.
 fn absolute(path: &str, variables: &Variables) -> String {
-    let folder = variables.get("PWD").or_else(|| variables.get("HOME")).unwrap_or_default().trim_end_matches('/');
-    if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{}", path.trim_start_matches("./")) }
+    let folder = variables
+        .get("PWD")
+        .or_else(|| variables.get("HOME"))
+        .unwrap_or_default()
+        .trim_end_matches('/');
+    if path.starts_with('/') {
+        path.to_owned()
+    } else {
+        format!("{folder}/{}", path.trim_start_matches("./"))
+    }
 }

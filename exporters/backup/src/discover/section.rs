@@ -53,35 +53,70 @@ pub(super) fn compare(findings: Findings, config: &Config) -> Comparison {
     let mut proposals = proposals::of_jobs(&findings);
     proposals.extend(findings.others);
     let mut names: BTreeSet<String> = config.targets.keys().cloned().collect();
-    let mut comparison = Comparison { unread: findings.unread, ..Comparison::default() };
+    let mut comparison = Comparison {
+        unread: findings.unread,
+        ..Comparison::default()
+    };
     for proposal in proposals {
         match proposal.target() {
             Ok(target) => {
-                match config.targets.iter().find(|(name, known)| proposal.is_watched_by(&target, name, known)) {
+                match config
+                    .targets
+                    .iter()
+                    .find(|(name, known)| proposal.is_watched_by(&target, name, known))
+                {
                     Some((name, _)) => _ = comparison.watched.insert(name.clone()),
                     None => comparison.new.push(proposal.named(&mut names, &target)),
                 }
             }
-            Err(error) => comparison.unread.push(format!("{}: {error}", proposal.name)),
+            Err(error) => comparison
+                .unread
+                .push(format!("{}: {error}", proposal.name)),
         }
     }
     comparison
 }
 
-/// The section for everything that was found and is not in `config`. Everything in it that is not YAML is a comment.
+/// The section for everything that was found and is not in `config`. Everything in it that is not
+/// YAML is a comment.
 pub(super) fn text(findings: Findings, config: &Config) -> String {
-    let Comparison { new, watched, unread } = compare(findings, config);
-    let section: String = new.iter().map(|target| format!("\n{}", target.yaml)).collect();
-    let mut out =
-        if section.is_empty() { NOTHING.to_owned() } else { format!("{FOUND}backup:\n  targets:\n{section}") };
+    let Comparison {
+        new,
+        watched,
+        unread,
+    } = compare(findings, config);
+    let section: String = new
+        .iter()
+        .map(|target| format!("\n{}", target.yaml))
+        .collect();
+    let mut out = if section.is_empty() {
+        NOTHING.to_owned()
+    } else {
+        format!("{FOUND}backup:\n  targets:\n{section}")
+    };
     if !watched.is_empty() {
-        comment(&format!("\nWatched already: {}.", Vec::from_iter(watched).join(", ")), "", &mut out);
+        comment(
+            &format!("\nWatched already: {}.", Vec::from_iter(watched).join(", ")),
+            "",
+            &mut out,
+        );
     }
     if !unread.is_empty() {
         let is_denied = unread.iter().any(|message| message.contains("denied"));
-        let advice = if is_denied { " Run it with `sudo` to see more." } else { "" };
-        comment(&format!("\nNot everything could be read, so there may be more backups.{advice}"), "", &mut out);
-        unread.iter().take(MOST_MESSAGES).for_each(|message| comment(&format!("- {message}"), "", &mut out));
+        let advice = if is_denied {
+            " Run it with `sudo` to see more."
+        } else {
+            ""
+        };
+        comment(
+            &format!("\nNot everything could be read, so there may be more backups.{advice}"),
+            "",
+            &mut out,
+        );
+        unread
+            .iter()
+            .take(MOST_MESSAGES)
+            .for_each(|message| comment(&format!("- {message}"), "", &mut out));
         if let Some(more @ 1..) = unread.len().checked_sub(MOST_MESSAGES) {
             comment(&format!("- and {more} more"), "", &mut out);
         }
@@ -91,7 +126,9 @@ pub(super) fn text(findings: Findings, config: &Config) -> String {
 
 /// Writes a comment. A name in it cannot begin a line of its own.
 fn comment(text: &str, indent: &str, out: &mut String) {
-    let (before, text) = text.strip_prefix('\n').map_or(("", text), |text| ("\n", text));
+    let (before, text) = text
+        .strip_prefix('\n')
+        .map_or(("", text), |text| ("\n", text));
     let is_break = |letter: char| letter.is_control() || ['\u{2028}', '\u{2029}'].contains(&letter);
     let _ = writeln!(out, "{before}{indent}# {}", text.replace(is_break, "?"));
 }
@@ -105,35 +142,67 @@ impl Proposal {
     /// Whether a target of the configuration watches the same.
     fn is_watched_by(&self, target: &Target, name: &str, known: &Target) -> bool {
         let location = |target: &Target| target.source.location().trim_end_matches('/').to_owned();
-        let is_same = if self.kind == "runs" { self.name == name } else { location(target) == location(known) };
+        let is_same = if self.kind == "runs" {
+            self.name == name
+        } else {
+            location(target) == location(known)
+        };
         is_same && known.source.kind() == self.kind
     }
 
     /// The target, with a name that is not among `names`.
     fn named(&self, names: &mut BTreeSet<String>, target: &Target) -> NewTarget {
         let numbered = (2..).map(|number| format!("{}-{number}", self.name));
-        let name = std::iter::once(self.name.clone()).chain(numbered).find(|name| !names.contains(name));
+        let name = std::iter::once(self.name.clone())
+            .chain(numbered)
+            .find(|name| !names.contains(name));
         let name = name.unwrap_or_default();
         let mut yaml = String::new();
-        self.about.iter().for_each(|line| comment(&line.replace("{name}", &name), "    ", &mut yaml));
+        self.about
+            .iter()
+            .for_each(|line| comment(&line.replace("{name}", &name), "    ", &mut yaml));
         let _ = writeln!(yaml, "    {}:", scalar(&name));
-        self.body().iter().for_each(|line| _ = writeln!(yaml, "      {line}"));
+        self.body()
+            .iter()
+            .for_each(|line| _ = writeln!(yaml, "      {line}"));
         names.insert(name.clone());
-        let about = self.about.first().and_then(|about| about.split(". ").next()).unwrap_or_default();
-        NewTarget { name, about: about.trim_end_matches('.').to_owned(), location: target.source.location(), yaml }
+        let about = self
+            .about
+            .first()
+            .and_then(|about| about.split(". ").next())
+            .unwrap_or_default();
+        NewTarget {
+            name,
+            about: about.trim_end_matches('.').to_owned(),
+            location: target.source.location(),
+            yaml,
+        }
     }
 
     /// The lines of its settings.
     fn body(&self) -> Vec<String> {
-        let mut lines = vec![format!("{}:{}", self.kind, if self.keys.is_empty() { " {}" } else { "" })];
-        lines.extend(self.keys.iter().map(|(key, value)| format!("  {key}: {value}")));
+        let mut lines = vec![format!(
+            "{}:{}",
+            self.kind,
+            if self.keys.is_empty() { " {}" } else { "" }
+        )];
+        lines.extend(
+            self.keys
+                .iter()
+                .map(|(key, value)| format!("  {key}: {value}")),
+        );
         match &self.times {
             Some(Times::Cron(expression, zone)) => {
                 lines.push(format!("cron: {}", scalar(expression)));
-                lines.extend(zone.iter().map(|zone| format!("timezone: {}", scalar(zone))));
+                lines.extend(
+                    zone.iter()
+                        .map(|zone| format!("timezone: {}", scalar(zone))),
+                );
             }
             Some(Times::Every(every)) => lines.push(format!("every: {every}")),
-            Some(Times::Unknown) => lines.push("every: 24h  # a guess: how often is it made?".to_owned()),
+            Some(Times::Unknown) => {
+                lines.push("every: 24h  # a guess: how often is it made?".to_owned())
+            }
             None => {}
         }
         lines.extend(self.settings.iter().cloned());

@@ -27,31 +27,57 @@ fn discovered(root: &Path, files: &[(&str, &str)], config: &Config) -> String {
     for folder in ["etc", "usr/lib/systemd", "run/systemd"] {
         fs::create_dir_all(root.join(folder)).unwrap();
     }
-    files.iter().for_each(|(path, content)| put(root, path, content).unwrap());
+    files
+        .iter()
+        .for_each(|(path, content)| put(root, path, content).unwrap());
     text(config, root, &root.join("state"))
 }
 
 /// The targets in a text, each with its kind and place.
 fn targets(text: &str) -> Vec<(String, String)> {
     let file: File = parse("printed", text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let place = |target: &crate::config::Target| format!("{} {}", target.source.kind(), target.source.location());
-    file.backup.targets.iter().map(|(name, target)| (name.clone(), place(target))).collect()
+    let place = |target: &crate::config::Target| {
+        format!("{} {}", target.source.kind(), target.source.location())
+    };
+    file.backup
+        .targets
+        .iter()
+        .map(|(name, target)| (name.clone(), place(target)))
+        .collect()
 }
 
 const MACHINE: &[(&str, &str)] = &[
     // A timer of systemd, whose time was changed, and a script.
-    ("usr/lib/systemd/system/home.timer", "[Timer]\nOnCalendar=daily\n"),
-    ("etc/systemd/system/home.timer.d/override.conf", "[Timer]\nOnCalendar=\nOnCalendar=*-*-* 03:15:00 UTC\n"),
-    ("etc/systemd/system/timers.target.wants/home.timer", "-> /usr/lib/systemd/system/home.timer"),
+    (
+        "usr/lib/systemd/system/home.timer",
+        "[Timer]\nOnCalendar=daily\n",
+    ),
+    (
+        "etc/systemd/system/home.timer.d/override.conf",
+        "[Timer]\nOnCalendar=\nOnCalendar=*-*-* 03:15:00 UTC\n",
+    ),
+    (
+        "etc/systemd/system/timers.target.wants/home.timer",
+        "-> /usr/lib/systemd/system/home.timer",
+    ),
     (
         "usr/lib/systemd/system/home.service",
         "[Service]\nEnvironment=RESTIC_REPOSITORY=/srv/restic \"RESTIC_PASSWORD_FILE=/etc/restic/password\"\n\
          ExecStart=-/usr/local/bin/backup.sh\n",
     ),
-    ("usr/local/bin/backup.sh", "#!/bin/sh\nnice restic backup /home\nrestic forget --prune\n"),
+    (
+        "usr/local/bin/backup.sh",
+        "#!/bin/sh\nnice restic backup /home\nrestic forget --prune\n",
+    ),
     // A timer that is not enabled.
-    ("usr/lib/systemd/system/off.timer", "[Timer]\nOnCalendar=daily\n"),
-    ("usr/lib/systemd/system/off.service", "[Service]\nExecStart=/usr/bin/borg create /off::a /srv\n"),
+    (
+        "usr/lib/systemd/system/off.timer",
+        "[Timer]\nOnCalendar=daily\n",
+    ),
+    (
+        "usr/lib/systemd/system/off.service",
+        "[Service]\nExecStart=/usr/bin/borg create /off::a /srv\n",
+    ),
     // Cron.
     (
         "etc/cron.d/photos",
@@ -66,7 +92,10 @@ const MACHINE: &[(&str, &str)] = &[
         "etc/restic/env",
         "export RESTIC_REPOSITORY=rest:http://odin:hunter2@nas.lan:8000/odin\nexport RESTIC_REST_PASSWORD=hunter2\n",
     ),
-    ("var/spool/cron/crontabs/anna", "@reboot kopia snapshot create /srv --password hunter2\n"),
+    (
+        "var/spool/cron/crontabs/anna",
+        "@reboot kopia snapshot create /srv --password hunter2\n",
+    ),
     // Repositories: that of the timer, and one of another machine.
     ("srv/restic/config", ""),
     ("srv/restic/data/00/a", ""),
@@ -91,26 +120,43 @@ fn the_golden_proposal_is_a_configuration_that_watches_everything_once() {
     // Once it is in the configuration, nothing of it is found again.
     let file: File = parse("printed", &text).unwrap();
     let again = discovered(folder.path(), &[], &file.backup);
-    assert!(again.starts_with("# No backups") && targets(&again).is_empty(), "{again}");
-    assert!(again.contains("Watched already: home, kopia, odin, photos, shop, thor, weekly."), "{again}");
+    assert!(
+        again.starts_with("# No backups") && targets(&again).is_empty(),
+        "{again}"
+    );
+    assert!(
+        again.contains("Watched already: home, kopia, odin, photos, shop, thor, weekly."),
+        "{again}"
+    );
 }
 
 #[test]
 fn names_cannot_change_the_configuration() {
     let folder = tempfile::tempdir().unwrap();
     let name = "a\n    evil: {runs: {}}\n    # '\": \u{2028}{name} *b";
-    let files = ["config", "data/a", "keys/a", "snapshots/a"].map(|file| format!("srv/{name}/{file}"));
+    let files =
+        ["config", "data/a", "keys/a", "snapshots/a"].map(|file| format!("srv/{name}/{file}"));
     let files: Vec<(&str, &str)> = files.iter().map(|file| (file.as_str(), "")).collect();
     let cron = "1 2 * * * root gjallarhorn-exporter run --target '*x: {}' -- rsync\n\
                 1 2 * * * root gjallarhorn-exporter run --target 2026 -- rsync\n";
     // The name of the file is in a comment.
-    let of_user = ("var/spool/cron/crontabs/x\n    evil: {runs: {}}", "1 2 * * * rsync -a /srv /mnt\n");
-    let text =
-        discovered(folder.path(), &[&files[..], &[("etc/cron.d/a", cron), of_user]].concat(), &Config::default());
+    let of_user = (
+        "var/spool/cron/crontabs/x\n    evil: {runs: {}}",
+        "1 2 * * * rsync -a /srv /mnt\n",
+    );
+    let text = discovered(
+        folder.path(),
+        &[&files[..], &[("etc/cron.d/a", cron), of_user]].concat(),
+        &Config::default(),
+    );
     let targets = targets(&text);
     let found: Vec<&str> = targets.iter().map(|(_, place)| place.as_str()).collect();
     let runs = "runs this host";
-    assert_eq!(found, [runs, runs, &format!("restic /srv/{name}"), runs], "{text}");
+    assert_eq!(
+        found,
+        [runs, runs, &format!("restic /srv/{name}"), runs],
+        "{text}"
+    );
     let names = [0, 1, 3].map(|place: usize| targets[place].0.as_str());
     assert_eq!(names, ["*x: {}", "2026", "rsync"]);
 }
@@ -121,76 +167,138 @@ fn what_cannot_be_read_is_said() {
     let big = "#".repeat(300_000);
     let text = discovered(
         folder.path(),
-        &[("etc/cron.d/big", &big), ("etc/cron.d/good", "1 2 * * * root rsync")],
+        &[
+            ("etc/cron.d/big", &big),
+            ("etc/cron.d/good", "1 2 * * * root rsync"),
+        ],
         &Config::default(),
     );
     assert!(text.contains("etc/cron.d/big: oversized"), "{text}");
-    assert_eq!(targets(&text), [("good".to_owned(), "runs this host".to_owned())]);
+    assert_eq!(
+        targets(&text),
+        [("good".to_owned(), "runs this host".to_owned())]
+    );
     // A pipe does not hold up the rest.
-    nix::unistd::mkfifo(&folder.path().join("etc/cron.d/big2"), nix::sys::stat::Mode::S_IRUSR).unwrap();
+    nix::unistd::mkfifo(
+        &folder.path().join("etc/cron.d/big2"),
+        nix::sys::stat::Mode::S_IRUSR,
+    )
+    .unwrap();
     let text = super::text(&Config::default(), folder.path(), folder.path());
-    assert!(text.contains("etc/cron.d/big2: refused: it is no regular file") && text.contains("good:"), "{text}");
+    assert!(
+        text.contains("etc/cron.d/big2: refused: it is no regular file") && text.contains("good:"),
+        "{text}"
+    );
     // Without the files of a host, as in a container.
     let empty = tempfile::tempdir().unwrap();
     let nothing = super::text(&Config::default(), empty.path(), empty.path());
-    assert!(nothing.contains("mount the host's read-only") && targets(&nothing).is_empty(), "{nothing}");
+    assert!(
+        nothing.contains("mount the host's read-only") && targets(&nothing).is_empty(),
+        "{nothing}"
+    );
 }
 
 #[test]
 fn a_script_that_starts_itself_is_read_a_few_times() {
     let folder = tempfile::tempdir().unwrap();
-    let script = "/opt/a.sh; /opt/a.sh\n. /opt/a.sh\nbash -c 'sudo -u anna /opt/a.sh'\nrsync -a /srv /mnt\n";
-    let files = [("opt/a.sh", script), ("etc/cron.d/a", "1 2 * * * root /opt/a.sh\n")];
-    assert_eq!(targets(&discovered(folder.path(), &files, &Config::default())).len(), 1);
+    let script =
+        "/opt/a.sh; /opt/a.sh\n. /opt/a.sh\nbash -c 'sudo -u anna /opt/a.sh'\nrsync -a /srv /mnt\n";
+    let files = [
+        ("opt/a.sh", script),
+        ("etc/cron.d/a", "1 2 * * * root /opt/a.sh\n"),
+    ];
+    assert_eq!(
+        targets(&discovered(folder.path(), &files, &Config::default())).len(),
+        1
+    );
 }
 
 #[test]
 fn a_cluster_shows_velero_cronjobs_and_snapshots_of_volumes() {
     let object = |name: &str, rest: &str| {
-        let metadata =
-            format!(r#"{{"name": "{name}", "namespace": "home", "creationTimestamp": "2026-12-18T02:00:00Z"}}"#);
+        let metadata = format!(
+            r#"{{"name": "{name}", "namespace": "home", "creationTimestamp": "2026-12-18T02:00:00Z"}}"#
+        );
         format!(r#"{{"metadata": {metadata}, "spec": {{"command": ["{rest}"]}}}}"#)
     };
-    let cronjobs = [object("dump", "pg_dump postgres://shop:hunter2@db/shop"), object("report", "mail")].join(",");
+    let cronjobs = [
+        object("dump", "pg_dump postgres://shop:hunter2@db/shop"),
+        object("report", "mail"),
+    ]
+    .join(",");
     let server = ApiServer::with(&[
-        ("/schedules", include_str!("../../fixtures/kubernetes/velero-schedules.json")),
+        (
+            "/schedules",
+            include_str!("../../fixtures/kubernetes/velero-schedules.json"),
+        ),
         ("/cronjobs", &format!(r#"{{"items": [{cronjobs}]}}"#)),
     ]);
     let folder = tempfile::tempdir().unwrap();
     let findings = Shared::default();
-    of_cluster(&Access { file: Some(server.kubeconfig(folder.path())), key: Some("/etc/admin.conf") }, &findings);
+    of_cluster(
+        &Access {
+            file: Some(server.kubeconfig(folder.path())),
+            key: Some("/etc/admin.conf"),
+        },
+        &findings,
+    );
     let text = section::text(std::mem::take(&mut *lock(&findings)), &Config::default());
-    assert!(text.contains("#   kubectl -n home label cronjob dump backup=yes\n"), "{text}");
     assert!(
-        text.contains("kubeconfig: /etc/admin.conf") && !text.contains("report") && !text.contains(SECRET),
+        text.contains("#   kubectl -n home label cronjob dump backup=yes\n"),
+        "{text}"
+    );
+    assert!(
+        text.contains("kubeconfig: /etc/admin.conf")
+            && !text.contains("report")
+            && !text.contains(SECRET),
         "{text}"
     );
     let found: Vec<String> = targets(&text).into_iter().map(|(_, place)| place).collect();
-    assert_eq!(found, ["velero namespace velero", "cronjobs all namespaces"], "{text}");
-    assert!(!text.contains("could be read"), "a kind that the cluster does not know is no failure: {text}");
+    assert_eq!(
+        found,
+        ["velero namespace velero", "cronjobs all namespaces"],
+        "{text}"
+    );
+    assert!(
+        !text.contains("could be read"),
+        "a kind that the cluster does not know is no failure: {text}"
+    );
 }
 
 #[test]
 fn only_regular_snapshots_of_volumes_are_expected_again() {
     let printed = |snapshots: &[(&str, i64)]| {
         let snapshot = |(claim, days): &(&str, i64)| {
-            let time = crate::model::utc(Timestamp::now()) - jiff::SignedDuration::from_hours(24 * days);
+            let time =
+                crate::model::utc(Timestamp::now()) - jiff::SignedDuration::from_hours(24 * days);
             let metadata = serde_json::json!({"name": "a", "namespace": "home", "creationTimestamp": time.to_string()});
             serde_json::json!({"metadata": metadata, "spec": {"source": {"persistentVolumeClaimName": claim}}, "status": {"readyToUse": true}})
         };
         let list = serde_json::json!({"items": Vec::from_iter(snapshots.iter().map(snapshot))});
         let server = ApiServer::with(&[("/volumesnapshots", &list.to_string())]);
         let (folder, findings) = (tempfile::tempdir().unwrap(), Shared::default());
-        of_cluster(&Access { file: Some(server.kubeconfig(folder.path())), key: None }, &findings);
+        of_cluster(
+            &Access {
+                file: Some(server.kubeconfig(folder.path())),
+                key: None,
+            },
+            &findings,
+        );
         section::text(findings.into_inner().unwrap(), &Config::default())
     };
-    for by_hand in
-        [&[("db", 20)][..], &[("db", 0)], &[("db", 1), ("db", 3), ("db", 40)], &[("db", 20), ("db", 21), ("db", 22)]]
-    {
+    for by_hand in [
+        &[("db", 20)][..],
+        &[("db", 0)],
+        &[("db", 1), ("db", 3), ("db", 40)],
+        &[("db", 20), ("db", 21), ("db", 22)],
+    ] {
         assert_eq!(targets(&printed(by_hand)), [], "{by_hand:?}");
     }
     let text = printed(&[("db", 20), ("mail", 3), ("mail", 10), ("mail", 17)]);
-    assert!(text.contains("every: 7d\n      retired: [\"home/db\"]"), "{text}");
+    assert!(
+        text.contains("every: 7d\n      retired: [\"home/db\"]"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -200,8 +308,14 @@ fn a_job_covers_the_datasets_that_its_command_copies_whole() {
         .concat();
     for (command, expected) in [
         ("syncoid tank/photos pi:backup/photos", "tank/photos"),
-        ("gjallarhorn-exporter run --target a -- syncoid -r --sshport 22 tank pi:backup", "tank"),
-        ("kopia snapshot create /tank/documents /tank/photos", "tank/documents tank/photos"),
+        (
+            "gjallarhorn-exporter run --target a -- syncoid -r --sshport 22 tank pi:backup",
+            "tank",
+        ),
+        (
+            "kopia snapshot create /tank/documents /tank/photos",
+            "tank/documents tank/photos",
+        ),
         ("rsync -a /tank/photos/ /usb", "tank/photos"),
         ("borg create /usb::today /tank/photos", "tank/photos"),
         ("syncoid tank pi:backup", ""),
@@ -211,11 +325,19 @@ fn a_job_covers_the_datasets_that_its_command_copies_whole() {
         ("rsync -a /tank/photos/2026 /usb", ""),
         ("ssh pi syncoid tank/photos nas:backup", ""),
     ] {
-        let (folder, line) = (tempfile::tempdir().unwrap(), format!("1 2 * * * root {command}\n"));
-        let text =
-            discovered(folder.path(), &[("etc/cron.d/a", &line), ("proc/1/mountinfo", &mounts)], &Config::default());
+        let (folder, line) = (
+            tempfile::tempdir().unwrap(),
+            format!("1 2 * * * root {command}\n"),
+        );
+        let text = discovered(
+            folder.path(),
+            &[("etc/cron.d/a", &line), ("proc/1/mountinfo", &mounts)],
+            &Config::default(),
+        );
         assert_eq!(
-            parse::<File>("printed", &text).unwrap().backup.targets["a"].covers.join(" "),
+            parse::<File>("printed", &text).unwrap().backup.targets["a"]
+                .covers
+                .join(" "),
             expected,
             "{command}"
         );

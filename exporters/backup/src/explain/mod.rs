@@ -1,4 +1,5 @@
-//! What is known of every backup, in words: first what needs somebody, then the details in the same order.
+//! What is known of every backup, in words: first what needs somebody, then the details in the same
+//! order.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -40,7 +41,8 @@ enum Condition {
     Shrunk,
     /// Its schedule is switched off, and a backup was left out.
     Paused,
-    /// Its source was read before, and does not exist now: a disk that is only plugged in for its backups.
+    /// Its source was read before, and does not exist now: a disk that is only plugged in for its
+    /// backups.
     NotThere,
     /// Its first backup is not due yet.
     NoneYet,
@@ -54,26 +56,56 @@ impl Condition {
             let is = |check: fn(&ItemState) -> bool| item.is_some_and(check);
             let late = utc(now).as_second().saturating_sub(record.deadline);
             let conditions = [
-                (record.lost > 0 && record.last_success.is_none(), Condition::Lost),
-                (late > 0 && !is(|item| item.paused), Condition::Overdue(Reverse(late))),
-                (is(|item| item.verify_failed.is_some()), Condition::VerifyFailed),
-                (is(|item| item.status.last_bad().is_some()), Condition::NewestBad),
+                (
+                    record.lost > 0 && record.last_success.is_none(),
+                    Condition::Lost,
+                ),
+                (
+                    late > 0 && !is(|item| item.paused),
+                    Condition::Overdue(Reverse(late)),
+                ),
+                (
+                    is(|item| item.verify_failed.is_some()),
+                    Condition::VerifyFailed,
+                ),
+                (
+                    is(|item| item.status.last_bad().is_some()),
+                    Condition::NewestBad,
+                ),
                 (state.volumes.expired.contains(name), Condition::Expired),
-                (record.is_expected() && !record.parts.is_whole(), Condition::PartMissing),
+                (
+                    record.is_expected() && !record.parts.is_whole(),
+                    Condition::PartMissing,
+                ),
                 (is(|item| item.status.has_shrunk()), Condition::Shrunk),
                 (late > 0, Condition::Paused),
-                (record.is_expected() && record.last_success.is_none(), Condition::NoneYet),
+                (
+                    record.is_expected() && record.last_success.is_none(),
+                    Condition::NoneYet,
+                ),
             ];
-            conditions.into_iter().find_map(|(holds, condition)| holds.then_some(condition))
+            conditions
+                .into_iter()
+                .find_map(|(holds, condition)| holds.then_some(condition))
         };
         let of_source = [
-            (state.is_damaged() || state.unreadable > Some(0), Condition::Damaged),
+            (
+                state.is_damaged() || state.unreadable > Some(0),
+                Condition::Damaged,
+            ),
             (is_unreadable, Condition::Unreadable),
             (is_away, Condition::NotThere),
             (!state.has_backups(), Condition::NoneYet),
         ];
-        let of_source = of_source.into_iter().filter_map(|(holds, condition)| holds.then_some(condition));
-        state.watched().filter_map(of_item).chain(of_source).min().unwrap_or(Condition::Good)
+        let of_source = of_source
+            .into_iter()
+            .filter_map(|(holds, condition)| holds.then_some(condition));
+        state
+            .watched()
+            .filter_map(of_item)
+            .chain(of_source)
+            .min()
+            .unwrap_or(Condition::Good)
     }
 
     fn word(self) -> &'static str {
@@ -111,19 +143,33 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
     let rows = worst_first(role, &health, now);
     let mut out = left_out(role);
     if rows.is_empty() {
-        out.push_str("No backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n");
+        out.push_str(
+            "No backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n",
+        );
     }
     for group in rows.chunk_by(|one, other| one.condition.word() == other.condition.word()) {
         let names: Vec<&str> = group.iter().map(|row| row.target.name.as_str()).collect();
         let _ = writeln!(out, "{:<16}{}", group[0].condition.word(), names.join(", "));
     }
-    let (lacking, coverage) = role.coverage.as_ref().map(|coverage| coverage.explain(now)).unwrap_or_default();
+    let (lacking, coverage) = role
+        .coverage
+        .as_ref()
+        .map(|coverage| coverage.explain(now))
+        .unwrap_or_default();
     out += &lacking;
     write_caveats(&rows, &mut out);
     for (name, copies) in role.assets(now) {
-        let _ = writeln!(out, "{:<16}{name}: {}", "copies", copies_of(&copies, role.needed));
+        let _ = writeln!(
+            out,
+            "{:<16}{name}: {}",
+            "copies",
+            copies_of(&copies, role.needed)
+        );
     }
-    for row in health.iter().filter(|row| row.source == pings::SOURCE && !row.error.is_empty()) {
+    for row in health
+        .iter()
+        .filter(|row| row.source == pings::SOURCE && !row.error.is_empty())
+    {
         let _ = writeln!(out, "\nPings are refused: {}", row.error);
     }
     for row in &rows {
@@ -134,17 +180,26 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
 
 /// All targets. Of two in the same condition, the one that is due earlier comes first.
 fn worst_first<'r>(role: &'r Backup, health: &[SourceReport], now: Timestamp) -> Vec<Row<'r>> {
-    let sources: BTreeMap<_, _> = health.iter().map(|row| ((row.source, row.item.as_str()), row)).collect();
+    let sources: BTreeMap<_, _> = health
+        .iter()
+        .map(|row| ((row.source, row.item.as_str()), row))
+        .collect();
     let mut rows = Vec::new();
     for target in &role.targets {
         let source = sources.get(&(target.kind, target.name.as_str())).copied();
         rows.push(Row::of(target, source.cloned(), now));
     }
-    rows.sort_by_cached_key(|row| (row.condition, row.state.watched().map(|(_, record)| record.deadline).min()));
+    rows.sort_by_cached_key(|row| {
+        (
+            row.condition,
+            row.state.watched().map(|(_, record)| record.deadline).min(),
+        )
+    });
     rows
 }
 
-/// What the condition of a target does not show: items that are no longer watched, and backups that nobody has read back.
+/// What the condition of a target does not show: items that are no longer watched, and backups that
+/// nobody has read back.
 fn write_caveats(rows: &[Row<'_>], out: &mut String) {
     let (mut forgotten, mut unverified) = (Vec::new(), Vec::new());
     for Row { target, state, .. } in rows {
@@ -153,7 +208,11 @@ fn write_caveats(rows: &[Row<'_>], out: &mut String) {
                 forgotten.push(format!("{} ({name})", target.name));
             }
         }
-        if state.items.keys().all(|item| state.last_read_back(item).is_none()) {
+        if state
+            .items
+            .keys()
+            .all(|item| state.last_read_back(item).is_none())
+        {
             unverified.push(target.name.clone());
         }
     }
@@ -168,14 +227,25 @@ fn write_caveats(rows: &[Row<'_>], out: &mut String) {
 fn left_out(role: &Backup) -> String {
     let mut out = String::new();
     if !role.unwatched.is_empty() {
-        let why = format!("one exporter watches at most {MOST_TARGETS} targets; give these to a second one");
-        let _ = writeln!(out, "{:<16}{} ({why})", "NOT WATCHED", role.unwatched.join(", "));
+        let why = format!(
+            "one exporter watches at most {MOST_TARGETS} targets; give these to a second one"
+        );
+        let _ = writeln!(
+            out,
+            "{:<16}{} ({why})",
+            "NOT WATCHED",
+            role.unwatched.join(", ")
+        );
     }
     let items = lock(&role.left_out).clone();
-    let items: Vec<_> =
-        items.iter().map(|((target, what), count)| format!("{target}: {what} of {count} items")).collect();
+    let items: Vec<_> = items
+        .iter()
+        .map(|((target, what), count)| format!("{target}: {what} of {count} items"))
+        .collect();
     if !items.is_empty() {
-        let why = format!("/metrics has room for {SERIES_LIMIT} series; give some targets to a second exporter");
+        let why = format!(
+            "/metrics has room for {SERIES_LIMIT} series; give some targets to a second exporter"
+        );
         let _ = writeln!(out, "{:<16}{} ({why})", "LEFT OUT", items.join(", "));
     }
     out
@@ -183,16 +253,34 @@ fn left_out(role: &Backup) -> String {
 
 /// `NOT ENOUGH (1 of 2 fresh, 0 of 1 in another house): nas, b2 offsite NOT FRESH`.
 fn copies_of(copies: &[AssetCopy], needed: Needed) -> String {
-    let fresh: usize = Place::ALL.iter().map(|place| asset::fresh(copies, *place)).sum();
+    let fresh: usize = Place::ALL
+        .iter()
+        .map(|place| asset::fresh(copies, *place))
+        .sum();
     let offsite = asset::fresh(copies, Place::Offsite);
     let has = |count: usize, needed: u32| u32::try_from(count).is_ok_and(|count| count >= needed);
-    let verdict = if has(fresh, needed.copies) && has(offsite, needed.offsite) { "enough" } else { "NOT ENOUGH" };
+    let verdict = if has(fresh, needed.copies) && has(offsite, needed.offsite) {
+        "enough"
+    } else {
+        "NOT ENOUGH"
+    };
     let one = |copy: &AssetCopy| {
-        let place = if copy.place == Place::Offsite { " offsite" } else { "" };
-        format!("{}{place}{}", copy.target, if copy.is_fresh { "" } else { " NOT FRESH" })
+        let place = if copy.place == Place::Offsite {
+            " offsite"
+        } else {
+            ""
+        };
+        format!(
+            "{}{place}{}",
+            copy.target,
+            if copy.is_fresh { "" } else { " NOT FRESH" }
+        )
     };
     let list: Vec<String> = copies.iter().map(one).collect();
-    let Needed { copies, offsite: needed_offsite } = needed;
+    let Needed {
+        copies,
+        offsite: needed_offsite,
+    } = needed;
     format!(
         "{verdict} ({fresh} of {copies} fresh, {offsite} of {needed_offsite} in another house): {}",
         list.join(", ")
@@ -203,7 +291,8 @@ impl<'r> Row<'r> {
     fn of(target: &'r Watched, row: Option<SourceReport>, now: Timestamp) -> Row<'r> {
         let (state, read) = target.state();
         let row = row.as_ref().filter(|row| row.state != "ok");
-        let is_away = state.has_backups() && row.is_some_and(|row| row.state == FailureKind::Absent.word());
+        let is_away =
+            state.has_backups() && row.is_some_and(|row| row.state == FailureKind::Absent.word());
         let error = row.map(|row| match (row.error.as_str(), row.blocked_since) {
             ("", Some(since)) => format!("it has not answered for {}", span(now.since(since))),
             ("", None) if read.is_none() => "it has not answered yet".to_owned(),
@@ -211,7 +300,13 @@ impl<'r> Row<'r> {
             (error, _) => error.to_owned(),
         });
         let condition = Condition::of(&state, error.is_some() && !is_away, is_away, now);
-        Row { target, state, read, error, condition }
+        Row {
+            target,
+            state,
+            read,
+            error,
+            condition,
+        }
     }
 
     fn write(&self, now: Timestamp, out: &mut String) {
@@ -229,9 +324,15 @@ impl<'r> Row<'r> {
             item::ended(name, record, why, now, out);
         }
         if let Some(count) = state.unreadable.filter(|count| *count > 0) {
-            let _ = writeln!(out, "  damaged     {count} cannot be read and are left out, the log names them");
+            let _ = writeln!(
+                out,
+                "  damaged     {count} cannot be read and are left out, the log names them"
+            );
         }
-        state.read_back.iter().for_each(|found| read_back::write(found, out));
+        state
+            .read_back
+            .iter()
+            .for_each(|found| read_back::write(found, out));
         for (store, usable) in &state.stores {
             if let Err(reason) = usable {
                 let _ = writeln!(out, "  store       {store} CANNOT BE USED: {reason}");
@@ -241,15 +342,27 @@ impl<'r> Row<'r> {
             let _ = writeln!(out, "  not read    {part}");
         }
         if let Some(count) = state.stale_locks.filter(|count| *count > 0) {
-            let _ = writeln!(out, "  locks       {count} left by programs that no longer run");
+            let _ = writeln!(
+                out,
+                "  locks       {count} left by programs that no longer run"
+            );
         }
         for note in state.notes.iter().chain(&target.note) {
             let _ = writeln!(out, "  note        {note}");
         }
-        let read = self
-            .read
-            .map_or_else(|| "not read since the start".to_owned(), |read| format!("read {}", ago(now.since(read))));
-        let by = if target.method == Method::FileTime { ", by file time" } else { "" };
-        let _ = writeln!(out, "  source      {} {}{by}, {read}", target.kind, target.location);
+        let read = self.read.map_or_else(
+            || "not read since the start".to_owned(),
+            |read| format!("read {}", ago(now.since(read))),
+        );
+        let by = if target.method == Method::FileTime {
+            ", by file time"
+        } else {
+            ""
+        };
+        let _ = writeln!(
+            out,
+            "  source      {} {}{by}, {read}",
+            target.kind, target.location
+        );
     }
 }

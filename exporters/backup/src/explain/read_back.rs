@@ -9,17 +9,39 @@ use crate::model::read_back::{Presence, ReadBack};
 const MOST_LINES: usize = 5;
 
 pub(super) fn write(read_back: &ReadBack, out: &mut String) {
-    lines("DAMAGED", read_back.damage.iter().flatten().cloned().collect(), out);
+    lines(
+        "DAMAGED",
+        read_back.damage.iter().flatten().cloned().collect(),
+        out,
+    );
     if let Some(obstacle) = &read_back.obstacle {
-        let _ = writeln!(out, "  not read    the files in the newest snapshots: {obstacle}");
+        let _ = writeln!(
+            out,
+            "  not read    the files in the newest snapshots: {obstacle}"
+        );
     }
     for (presence, title, words) in [
-        (Presence::Damaged, "DAMAGED", "cannot be restored completely"),
-        (Presence::Stored, "note", "has data in the snapshot, but not all of it could be compared with the original"),
+        (
+            Presence::Damaged,
+            "DAMAGED",
+            "cannot be restored completely",
+        ),
+        (
+            Presence::Stored,
+            "note",
+            "has data in the snapshot, but not all of it could be compared with the original",
+        ),
     ] {
         let folders = read_back.contents.iter().flat_map(|(_, folders)| folders);
-        let paths: BTreeSet<&String> = folders.filter(|(_, one)| **one == presence).map(|(path, _)| path).collect();
-        lines(title, paths.iter().map(|path| format!("{path} {words}")).collect(), out);
+        let paths: BTreeSet<&String> = folders
+            .filter(|(_, one)| **one == presence)
+            .map(|(path, _)| path)
+            .collect();
+        lines(
+            title,
+            paths.iter().map(|path| format!("{path} {words}")).collect(),
+            out,
+        );
     }
 }
 

@@ -5,7 +5,11 @@ fn at(seconds: u64) -> Timestamp {
 }
 
 fn ended(history: &History, event: Event, began: u64, exit_code: i32) {
-    history.start(event, "rsync", at(began)).unwrap().end(exit_code, at(began + 5)).unwrap();
+    history
+        .start(event, "rsync", at(began))
+        .unwrap()
+        .end(exit_code, at(began + 5))
+        .unwrap();
 }
 
 #[test]
@@ -14,14 +18,19 @@ fn a_run_is_alive_until_its_process_is_gone() {
     let history = History::new(state.path(), "photos");
     assert_eq!(history.read().unwrap(), []);
     let run = history.start(Event::Backup, "rsync", at(1000)).unwrap();
-    let [begun] = &history.read().unwrap()[..] else { panic!("one run") };
+    let [begun] = &history.read().unwrap()[..] else {
+        panic!("one run")
+    };
     assert!(begun.is_alive && begun.run.end.is_none());
     // As when it is killed.
     drop(run);
     assert!(!history.read().unwrap()[0].is_alive);
     ended(&history, Event::Backup, 2000, 24);
     let end = history.read().unwrap()[1].run.end.unwrap();
-    assert_eq!((end.outcome, end.exit_code, end.took), (Outcome::Warning, Some(24), Some(Duration::from_secs(5))));
+    assert_eq!(
+        (end.outcome, end.exit_code, end.took),
+        (Outcome::Warning, Some(24), Some(Duration::from_secs(5)))
+    );
 }
 
 #[test]
@@ -34,7 +43,10 @@ fn the_last_good_run_outlives_any_number_of_bad_ones() {
     let _running = history.start(Event::Backup, "rsync", at(1030)).unwrap();
     (0..100).for_each(|count| ended(&history, Event::Backup, 2000 + count, 12));
     let entries = history.read().unwrap();
-    let starts: Vec<_> = entries.iter().map(|entry| entry.run.started.unwrap().as_second()).collect();
+    let starts: Vec<_> = entries
+        .iter()
+        .map(|entry| entry.run.started.unwrap().as_second())
+        .collect();
     assert_eq!(starts[..4], [1000, 1020, 1030, 2070]);
     assert_eq!(entries.len(), KEPT + 3);
 }
@@ -44,7 +56,8 @@ fn pings_write_the_same_records() {
     const ID: &str = "123e4567-e89b-12d3-a456-426614174000";
     let state = tempfile::tempdir().unwrap();
     let history = History::new(state.path(), "photos");
-    let ping = |signal, id: &str, seconds| history.ping(signal, id.to_owned(), at(seconds)).unwrap();
+    let ping =
+        |signal, id: &str, seconds| history.ping(signal, id.to_owned(), at(seconds)).unwrap();
     ping(Signal::Start, "", 1000);
     ping(Signal::Start, ID, 1100);
     ping(Signal::Log, "", 1200);
@@ -55,7 +68,12 @@ fn pings_write_the_same_records() {
     ping(Signal::Start, "", 2000);
     ping(Signal::Success, "", 2000 + 72 * 3600);
     let entries = history.read().unwrap();
-    let ends = entries.iter().map(|entry| entry.run.end.map(|end| (end.outcome, end.took.map(|took| took.as_secs()))));
+    let ends = entries.iter().map(|entry| {
+        entry
+            .run
+            .end
+            .map(|end| (end.outcome, end.took.map(|took| took.as_secs())))
+    });
     assert_eq!(
         ends.collect::<Vec<_>>(),
         [
@@ -75,8 +93,14 @@ fn only_whole_records_are_read() {
     let history = History::new(state.path(), "photos");
     ended(&history, Event::Backup, 1000, 0);
     for (name, bytes) in [
-        ("5.new", &b"started: 2026-12-18T02:30:00Z\nevent: backup\nreported-by: run\n"[..]),
-        ("5.0123abcd.gjallarhorn-new", b"started: 2026-12-18T02:30:00Z\nevent: backup\nreported-by: run\n"),
+        (
+            "5.new",
+            &b"started: 2026-12-18T02:30:00Z\nevent: backup\nreported-by: run\n"[..],
+        ),
+        (
+            "5.0123abcd.gjallarhorn-new",
+            b"started: 2026-12-18T02:30:00Z\nevent: backup\nreported-by: run\n",
+        ),
         ("6", b""),
         ("7", b"\xff"),
     ] {
@@ -87,9 +111,13 @@ fn only_whole_records_are_read() {
 
 #[test]
 fn every_target_has_a_folder_of_its_own() {
-    for (target, name) in
-        [("photos", "photos"), ("pg dump", "pg%20dump"), ("../etc", "%2E%2E%2Fetc"), ("ä", "%C3%A4"), ("", "%")]
-    {
+    for (target, name) in [
+        ("photos", "photos"),
+        ("pg dump", "pg%20dump"),
+        ("../etc", "%2E%2E%2Fetc"),
+        ("ä", "%C3%A4"),
+        ("", "%"),
+    ] {
         assert_eq!(file_name(target), name);
     }
 }

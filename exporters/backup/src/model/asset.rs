@@ -1,4 +1,5 @@
-//! Assets: data of which there are several copies, each of them a target. Fire and thieves take all copies of one house.
+//! Assets: data of which there are several copies, each of them a target. Fire and thieves take all
+//! copies of one house.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +32,10 @@ pub type Assets = BTreeMap<String, Vec<AssetCopy>>;
 /// How many fresh copies there are at a place.
 #[must_use]
 pub fn fresh(copies: &[AssetCopy], place: Place) -> usize {
-    copies.iter().filter(|copy| copy.is_fresh && copy.place == place).count()
+    copies
+        .iter()
+        .filter(|copy| copy.is_fresh && copy.place == place)
+        .count()
 }
 
 /// How many fresh copies each asset needs.

@@ -27,7 +27,8 @@ label_values! {
     pub enum Outcome {
         /// Everything that should be in it is in it.
         Ok = "ok",
-        /// It is usable; the tool had something to remark, such as a file that vanished while it was read.
+        /// It is usable; the tool had something to remark, such as a file that vanished while it
+        /// was read.
         Warning = "warning",
         /// It exists, and something that should be in it is missing.
         Partial = "partial",
@@ -36,10 +37,12 @@ label_values! {
     }
 }
 
-/// One backup: a snapshot of a repository, a run of a job, a copied file. What the source does not say is `None`.
+/// One backup: a snapshot of a repository, a run of a job, a copied file. What the source does not
+/// say is `None`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Backup {
-    /// When its data was read: a restore brings back this moment. Without it, `finished` stands for both.
+    /// When its data was read: a restore brings back this moment. Without it, `finished` stands for
+    /// both.
     pub started: Option<Timestamp>,
     /// When it was complete.
     pub finished: Timestamp,
@@ -53,7 +56,8 @@ pub struct Backup {
     pub added: Option<u64>,
     /// Files or volumes that could not be read.
     pub errors: Option<u64>,
-    /// Its volumes or folders. `None` if the source does not know them; an empty list if it has none.
+    /// Its volumes or folders. `None` if the source does not know them; an empty list if it has
+    /// none.
     pub parts: Option<Arc<Parts>>,
 }
 
@@ -61,7 +65,16 @@ impl Backup {
     /// A backup of which only the time and the outcome are known.
     #[must_use]
     pub fn new(finished: Timestamp, outcome: Outcome) -> Backup {
-        Backup { started: None, finished, outcome, size: None, files: None, added: None, errors: None, parts: None }
+        Backup {
+            started: None,
+            finished,
+            outcome,
+            size: None,
+            files: None,
+            added: None,
+            errors: None,
+            parts: None,
+        }
     }
 
     /// The moment that a restore brings back.
@@ -70,7 +83,8 @@ impl Backup {
         self.started.unwrap_or(self.finished)
     }
 
-    /// Whether it is known to hold nothing. Most tools call a backup of an unmounted folder a success.
+    /// Whether it is known to hold nothing. Most tools call a backup of an unmounted folder a
+    /// success.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.files == Some(0) || self.size == Some(0)
@@ -83,15 +97,20 @@ impl Backup {
     }
 }
 
-/// One sequence of backups of the same thing: those of one host and its folders, of one Velero schedule, of one dataset.
+/// One sequence of backups of the same thing: those of one host and its folders, of one Velero
+/// schedule, of one dataset.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "facts that do not depend on each other")]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "facts that do not depend on each other"
+)]
 pub struct Item {
     /// Its backups, in any order. Of very many, the newest and the oldest are enough.
     pub backups: Vec<Backup>,
     /// How many there are that something can be restored from, if not all are listed above.
     pub count: Option<usize>,
-    /// When the next one is expected, if the source itself says so. It is used unless the configuration gives a schedule.
+    /// When the next one is expected, if the source itself says so. It is used unless the
+    /// configuration gives a schedule.
     pub schedule: Option<Schedule>,
     /// Whether its schedule is switched off in the source.
     pub paused: bool,
@@ -105,18 +124,19 @@ pub struct Item {
     pub verify_failed: Option<Timestamp>,
     /// What went wrong with the newest backup, for `explain`.
     pub problem: Option<String>,
-    /// Whether `backups` says nothing of what can be restored: they are the runs of a job, or only the newest of many files.
-    /// They are not counted then.
+    /// Whether `backups` says nothing of what can be restored: they are the runs of a job, or only
+    /// the newest of many files. They are not counted then.
     pub is_excerpt: bool,
-    /// Whether `backups` are runs that the source forgets in time. A good one counts after it has left the list.
+    /// Whether `backups` are runs that the source forgets in time. A good one counts after it has
+    /// left the list.
     pub is_runs: bool,
-    /// Whether it lies beside the backups that the target is about, like those that people made by hand beside a schedule. No further
-    /// one is expected, whatever the configuration says.
+    /// Whether it lies beside the backups that the target is about, like those that people made by
+    /// hand beside a schedule. No further one is expected, whatever the configuration says.
     pub is_extra: bool,
     /// Whether the size of a backup says nothing about the next: it is not compared.
     pub sizes_vary: bool,
-    /// Whether a newer item may hold all its data, and the source cannot tell. A target that was read before, and does not know the item,
-    /// leaves it out: then it was replaced.
+    /// Whether a newer item may hold all its data, and the source cannot tell. A target that was
+    /// read before, and does not know the item, leaves it out: then it was replaced.
     pub may_be_replaced: bool,
     /// The data that its good backups hold, where the source knows it.
     pub contents: Vec<Content>,
@@ -148,19 +168,21 @@ pub struct Reading {
     pub stale_locks: Option<u64>,
     /// Bytes that can still be written where the backups are stored.
     pub free_bytes: Option<u64>,
-    /// The places that the tool stores backups in, by name, if it says whether it can use them. `Err` holds its reason why not.
+    /// The places that the tool stores backups in, by name, if it says whether it can use them.
+    /// `Err` holds its reason why not.
     pub stores: BTreeMap<String, Result<(), String>>,
-    /// Why a part of the source is missing here. The rest is shown, and the reading counts as failed.
+    /// Why a part of the source is missing here. The rest is shown, and the reading counts as
+    /// failed.
     pub left_out: Option<(FailureKind, String)>,
     /// Why a folder was read only in part: then the newest backup may be missing here.
     pub incomplete: Option<String>,
     /// What it means that an item is not here any more.
     pub gone: Gone,
-    /// Whether there is nothing at all where the backups should be, as in the mount point of a disk that is not mounted. If there were
-    /// backups before, they are not visible, which is no loss.
+    /// Whether there is nothing at all where the backups should be, as in the mount point of a disk
+    /// that is not mounted. If there were backups before, they are not visible, which is no loss.
     pub is_blank: bool,
-    /// The names of the originals that exist now, if the source can list them. A part with [`super::Part::is_listed`] that is not among
-    /// them was removed on purpose.
+    /// The names of the originals that exist now, if the source can list them. A part with
+    /// [`super::Part::is_listed`] that is not among them was removed on purpose.
     pub originals: Option<BTreeSet<String>>,
     /// What people should know, or change in the configuration, for `explain`.
     pub notes: Vec<String>,
@@ -170,7 +192,10 @@ impl Reading {
     /// The reading of a target with one sequence of backups.
     #[must_use]
     pub fn of_one(item: Item) -> Reading {
-        Reading { items: BTreeMap::from([(String::new(), item)]), ..Reading::default() }
+        Reading {
+            items: BTreeMap::from([(String::new(), item)]),
+            ..Reading::default()
+        }
     }
 
     /// Notes that a part of the source cannot be used. The first one is reported.

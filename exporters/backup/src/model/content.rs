@@ -27,7 +27,8 @@ pub enum Held {
         /// Tells it from a later claim of the same name, where the source has it.
         uid: Option<String>,
     },
-    /// Volumes of these namespaces, of which the source does not say which. Namespaces may have `*`.
+    /// Volumes of these namespaces, of which the source does not say which. Namespaces may have
+    /// `*`.
     SomeClaims(Vec<String>),
     /// A ZFS dataset of this machine, without those below it.
     Dataset(String),
@@ -44,7 +45,8 @@ pub struct Folders {
     pub paths: Vec<String>,
     /// What is known to be left out below them.
     pub excludes: Excludes,
-    /// Whether it went into file systems that are mounted below the paths; `None` if the backup does not say it.
+    /// Whether it went into file systems that are mounted below the paths; `None` if the backup
+    /// does not say it.
     pub crosses_mounts: Option<bool>,
     /// Bytes that a restore would write.
     pub size: Option<u64>,

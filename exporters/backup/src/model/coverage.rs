@@ -52,7 +52,8 @@ label_values! {
         Elsewhere = "elsewhere",
         /// Backups are stored in it, and perhaps other data.
         HoldsBackups = "holds-backups",
-        /// A target that may hold it is damaged or has not been read, or the datasets have not been listed.
+        /// A target that may hold it is damaged or has not been read, or the datasets have not been
+        /// listed.
         Unreadable = "unreadable",
         /// It is at or below a path of a backup, which leaves it out.
         Excluded = "excluded",

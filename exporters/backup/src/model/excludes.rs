@@ -1,7 +1,7 @@
 //! The patterns with which a backup program leaves out files.
 //!
-//! They are those of `restic backup --exclude` (restic's `internal/filter`). A kopia server tells only that something was left out,
-//! not by which rule.
+//! They are those of `restic backup --exclude` (restic's `internal/filter`). A kopia server tells
+//! only that something was left out, not by which rule.
 
 use gjallarhorn_text::wildcard::{Piece, is_match};
 
@@ -21,8 +21,8 @@ pub struct Excludes {
 type Name<'a> = Option<&'a str>;
 
 impl Excludes {
-    /// Whether the folder `path` is left out of a backup of the folder `root`, which is `path` or above it. Also if all that is in
-    /// it is left out. `None` if that cannot be told.
+    /// Whether the folder `path` is left out of a backup of the folder `root`, which is `path` or
+    /// above it. Also if all that is in it is left out. `None` if that cannot be told.
     #[must_use]
     pub fn leave_out(&self, root: &str, path: &str) -> Option<bool> {
         let patterns: Vec<Pattern> = self
@@ -34,19 +34,26 @@ impl Excludes {
         let top = names(root).count();
         let inside: Vec<Name> = names(path).map(Some).chain([None]).collect();
         let depth = inside.len() - 1;
-        // The last pattern that matches decides, and restic does not enter a folder that it leaves out.
+        // The last pattern that matches decides, and restic does not enter a folder that it leaves
+        // out.
         let excluding = |names: &[Name]| {
-            patterns.iter().rposition(|pattern| pattern.matches(names)).filter(|last| !patterns[*last].is_negated)
+            patterns
+                .iter()
+                .rposition(|pattern| pattern.matches(names))
+                .filter(|last| !patterns[*last].is_negated)
         };
         if (top + 1..=depth).any(|length| excluding(&inside[..length]).is_some()) {
             return Some(true);
         }
         if let Some(last) = excluding(&inside) {
-            let has_exception = patterns[last..].iter().any(|pattern| pattern.is_negated && pattern.reaches(&inside));
+            let has_exception = patterns[last..]
+                .iter()
+                .any(|pattern| pattern.is_negated && pattern.reaches(&inside));
             return (!has_exception).then_some(true);
         }
         // Only restic 0.19 and later enter a folder that is both given to them and excluded.
-        let is_unclear = excluding(&inside[..top.min(depth)]).is_some() || self.has_unnamed && depth > top;
+        let is_unclear =
+            excluding(&inside[..top.min(depth)]).is_some() || self.has_unnamed && depth > top;
         (!is_unclear).then_some(false)
     }
 }
@@ -72,7 +79,9 @@ enum Step {
 impl Pattern {
     /// `None` if it is invalid, or its meaning is in doubt.
     fn parse(text: &str) -> Option<Pattern> {
-        let (is_negated, text) = text.strip_prefix('!').map_or((false, text), |rest| (true, rest));
+        let (is_negated, text) = text
+            .strip_prefix('!')
+            .map_or((false, text), |rest| (true, rest));
         let is_absolute = text.starts_with('/');
         let step = |name| match name {
             ".." => None,
@@ -84,8 +93,15 @@ impl Pattern {
             // `.` is the name of no file.
             steps.push(Step::Name(Vec::new()));
         }
-        let double_stars = steps.iter().filter(|step| matches!(step, Step::Folders)).count();
-        (double_stars <= MOST_DOUBLE_STARS).then_some(Pattern { is_negated, is_absolute, steps })
+        let double_stars = steps
+            .iter()
+            .filter(|step| matches!(step, Step::Folders))
+            .count();
+        (double_stars <= MOST_DOUBLE_STARS).then_some(Pattern {
+            is_negated,
+            is_absolute,
+            steps,
+        })
     }
 
     /// Whether it matches the path, or a folder above it.
@@ -98,21 +114,32 @@ impl Pattern {
         self.ends(names, true).contains(&true)
     }
 
-    /// For each number of names, whether a match can end after them. With `may` it is enough that some name could match.
+    /// For each number of names, whether a match can end after them. With `may` it is enough that
+    /// some name could match.
     fn ends(&self, names: &[Name], may: bool) -> Vec<bool> {
-        let mut ends: Vec<bool> = (0..=names.len()).map(|length| length == 0 || !self.is_absolute).collect();
+        let mut ends: Vec<bool> = (0..=names.len())
+            .map(|length| length == 0 || !self.is_absolute)
+            .collect();
         for step in &self.steps {
             if may && ends[names.len()] {
                 break;
             }
             match step {
-                Step::Folders => (1..ends.len()).for_each(|length| ends[length] |= ends[length - 1]),
+                Step::Folders => {
+                    (1..ends.len()).for_each(|length| ends[length] |= ends[length - 1])
+                }
                 Step::Name(pieces) => {
                     let is_match = |name: &Name| match name {
                         Some(name) => is_match(pieces, name),
-                        None => may || !pieces.is_empty() && pieces.iter().all(|piece| *piece == Piece::Any),
+                        None => {
+                            may || !pieces.is_empty()
+                                && pieces.iter().all(|piece| *piece == Piece::Any)
+                        }
                     };
-                    let next = names.iter().zip(&ends).map(|(name, is_end)| *is_end && is_match(name));
+                    let next = names
+                        .iter()
+                        .zip(&ends)
+                        .map(|(name, is_end)| *is_end && is_match(name));
                     ends = std::iter::once(false).chain(next).collect();
                 }
             }
@@ -134,7 +161,11 @@ fn pieces(text: &str) -> Option<Vec<Piece>> {
                 let (is_negated, mut ranges) = (letters.next_if_eq(&'^').is_some(), Vec::new());
                 while ranges.is_empty() || letters.next_if_eq(&']').is_none() {
                     let first = in_class(&mut letters)?;
-                    let last = if letters.next_if_eq(&'-').is_some() { in_class(&mut letters)? } else { first };
+                    let last = if letters.next_if_eq(&'-').is_some() {
+                        in_class(&mut letters)?
+                    } else {
+                        first
+                    };
                     ranges.push((first, last));
                 }
                 Piece::OneOf(is_negated, ranges)
@@ -161,7 +192,10 @@ mod tests {
     use super::*;
 
     fn excludes(patterns: &[&str]) -> Excludes {
-        Excludes { patterns: patterns.iter().map(|&pattern| pattern.to_owned()).collect(), ..Excludes::default() }
+        Excludes {
+            patterns: patterns.iter().map(|&pattern| pattern.to_owned()).collect(),
+            ..Excludes::default()
+        }
     }
 
     /// `tests/restic/excludes.rs` compares more with restic itself.
@@ -172,7 +206,18 @@ mod tests {
             (&["/srv/media/photos"], Some(true)),
             (&["/srv/media/"], Some(true)),
             (&["photos"], Some(true)),
-            (&["/photos", "photo", "Photos", "*.jpg", "/srv/media/photos/cache", "", "."], Some(false)),
+            (
+                &[
+                    "/photos",
+                    "photo",
+                    "Photos",
+                    "*.jpg",
+                    "/srv/media/photos/cache",
+                    "",
+                    ".",
+                ],
+                Some(false),
+            ),
             (&["/srv/**/ph[a-z]t?s"], Some(true)),
             (&["/srv/media/photos/*"], Some(true)),
             (&["/srv/media/*", "!/srv/media/photos"], Some(false)),
@@ -183,14 +228,22 @@ mod tests {
             (&["/srv", "!/srv/media"], None),
             (&["[photos"], None),
         ] {
-            assert_eq!(excludes(patterns).leave_out("/srv", "/srv/media/photos"), left_out, "{patterns:?}");
+            assert_eq!(
+                excludes(patterns).leave_out("/srv", "/srv/media/photos"),
+                left_out,
+                "{patterns:?}"
+            );
         }
     }
 
     #[test]
     fn with_unnamed_excludes_only_the_folder_itself_is_known_to_be_there() {
-        let excludes = Excludes { has_unnamed: true, ..excludes(&["cache"]) };
-        let left_out = ["/srv/", "/srv/photos", "/srv/cache"].map(|path| excludes.leave_out("/srv", path));
+        let excludes = Excludes {
+            has_unnamed: true,
+            ..excludes(&["cache"])
+        };
+        let left_out =
+            ["/srv/", "/srv/photos", "/srv/cache"].map(|path| excludes.leave_out("/srv", path));
         assert_eq!(left_out, [Some(false), None, Some(true)]);
     }
 

@@ -57,7 +57,8 @@ pub struct Dataset {
     pub usage: Usage,
     /// Whether it has a snapshot.
     pub has_snapshots: bool,
-    /// Whether there is a sign that it is replicated, such as a snapshot or a bookmark of syncoid or zrepl.
+    /// Whether there is a sign that it is replicated, such as a snapshot or a bookmark of syncoid
+    /// or zrepl.
     pub is_sent: bool,
 }
 
@@ -67,7 +68,8 @@ pub enum Usage {
     /// Nothing says that it needs no backup.
     #[default]
     Data,
-    /// Its user property says that it needs no backup, or it is a layer of a container image or swap.
+    /// Its user property says that it needs no backup, or it is a layer of a container image or
+    /// swap.
     Scratch,
     /// It is the copy of a dataset elsewhere.
     Received,

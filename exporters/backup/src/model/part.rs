@@ -1,4 +1,5 @@
-//! The parts of a backup, such as its volumes: which were there before, and are missing or empty now.
+//! The parts of a backup, such as its volumes: which were there before, and are missing or empty
+//! now.
 
 use std::collections::BTreeMap;
 
@@ -59,7 +60,10 @@ impl PartRecords {
                     None => self.all.entry(name.clone()).or_default(),
                 };
                 (record.named, record.is_listed) = (record.named.max(time), part.is_listed);
-                let fell = part.size.zip(record.size).is_some_and(|(now, before)| now.saturating_mul(100) < before);
+                let fell = part
+                    .size
+                    .zip(record.size)
+                    .is_some_and(|(now, before)| now.saturating_mul(100) < before);
                 if part.size != Some(0) && !fell && time >= record.last {
                     (record.last, record.size) = (time, part.size);
                 }

@@ -15,7 +15,8 @@ pub struct Wanted {
     /// The name of this machine.
     pub(crate) host: String,
     pub(crate) folders: Vec<WantedFolder>,
-    /// Folders of this machine that are no part of the folder above them: mount points, and data that needs no backup.
+    /// Folders of this machine that are no part of the folder above them: mount points, and data
+    /// that needs no backup.
     pub(crate) boundaries: BTreeSet<String>,
 }
 

@@ -42,7 +42,8 @@ pub struct Record {
     /// Since when the source knows nothing of the item any more.
     #[serde(default)]
     pub absent_since: Option<i64>,
-    /// Whether `last_success` passed today's checks of what is good. Version 0.1.0 also took a log file for a backup.
+    /// Whether `last_success` passed today's checks of what is good. Version 0.1.0 also took a log
+    /// file for a backup.
     #[serde(default)]
     pub is_checked: bool,
     /// Why it is only listed, and not watched any more.
@@ -81,7 +82,8 @@ impl Record {
         Timestamp::from_second(self.first_seen).unwrap_or(Timestamp::UNIX_EPOCH)
     }
 
-    /// Whether there should be further backups. Those that people make by hand are also deleted by hand.
+    /// Whether there should be further backups. Those that people make by hand are also deleted by
+    /// hand.
     #[must_use]
     pub fn is_expected(&self) -> bool {
         self.interval > 0
@@ -92,7 +94,10 @@ impl Record {
     pub fn last_good(&self) -> Option<Backup> {
         let time = |seconds: Option<i64>| Timestamp::from_second(seconds?).ok();
         let finished = time(self.last_success)?;
-        Some(Backup { started: time(self.last_success_start), ..Backup::new(finished, Outcome::Ok) })
+        Some(Backup {
+            started: time(self.last_success_start),
+            ..Backup::new(finished, Outcome::Ok)
+        })
     }
 
     /// Takes over what a reading showed, at `now`.
@@ -100,8 +105,9 @@ impl Record {
         self.interval = status.interval.as_secs();
         let last = status.last_good.as_ref();
         let last_success = last.map(|backup| backup.finished.as_second());
-        // None is older than any. A source that does not list what can be restored cannot tell that a backup was lost, nor can a
-        // clock that is behind: it makes other times of dates in names.
+        // None is older than any. A source that does not list what can be restored cannot tell that
+        // a backup was lost, nor can a clock that is behind: it makes other times of dates in
+        // names.
         let is_clock_right = self.last_success <= Some(now.as_second());
         let is_lost = last_success < self.last_success && status.count.is_some() && is_clock_right;
         self.lost += u64::from(self.is_expected() && is_lost);
@@ -111,7 +117,8 @@ impl Record {
         (self.absent_since, self.ended, self.baseline) = (None, None, status.baseline);
     }
 
-    /// The source knows nothing of the item any more, at `now`. The next backup is still expected at its time.
+    /// The source knows nothing of the item any more, at `now`. The next backup is still expected
+    /// at its time.
     pub fn disappeared(&mut self, now: Timestamp) {
         if self.absent_since.is_none() {
             self.absent_since = Some(now.as_second());
@@ -120,17 +127,21 @@ impl Record {
         }
     }
 
-    /// The schedule or the original of the item was removed, at `now`. What it had is remembered in case it comes back.
+    /// The schedule or the original of the item was removed, at `now`. What it had is remembered in
+    /// case it comes back.
     pub fn removed(&mut self, now: Timestamp) {
         if self.absent_since.is_none() {
-            (self.absent_since, self.ended) = (Some(now.as_second()), self.ended.or(Some(Ended::Removed)));
+            (self.absent_since, self.ended) =
+                (Some(now.as_second()), self.ended.or(Some(Ended::Removed)));
         }
     }
 
     /// Whether the last backup was due `forget_after` ago, or the item disappeared so long ago.
     #[must_use]
     pub fn is_forgotten(&self, forget_after: Duration, now: Timestamp) -> bool {
-        let older = |since: i64, time: Duration| now.as_second().saturating_sub_unsigned(time.as_secs()) > since;
+        let older = |since: i64, time: Duration| {
+            now.as_second().saturating_sub_unsigned(time.as_secs()) > since
+        };
         older(self.absent_since.unwrap_or(self.deadline), forget_after)
     }
 }
@@ -143,10 +154,21 @@ mod tests {
     use super::*;
 
     fn status(backups: &[i64]) -> Status {
-        let backup = |seconds: &i64| Backup::new(Timestamp::from_second(*seconds).unwrap(), Outcome::Ok);
-        let item = Item { backups: backups.iter().map(backup).collect(), ..Item::default() };
+        let backup =
+            |seconds: &i64| Backup::new(Timestamp::from_second(*seconds).unwrap(), Outcome::Ok);
+        let item = Item {
+            backups: backups.iter().map(backup).collect(),
+            ..Item::default()
+        };
         let schedule = Schedule::parse("@every 1h", &TimeZone::UTC).unwrap();
-        Status::of(&item, &Expectation { schedule, grace: Duration::ZERO, since: Timestamp::UNIX_EPOCH })
+        Status::of(
+            &item,
+            &Expectation {
+                schedule,
+                grace: Duration::ZERO,
+                since: Timestamp::UNIX_EPOCH,
+            },
+        )
     }
 
     fn at(seconds: i64) -> Timestamp {
@@ -156,9 +178,14 @@ mod tests {
     #[test]
     fn a_newest_backup_that_disappears_is_counted_and_an_old_one_is_not() {
         let mut record = Record::new(at(100_000));
-        for (backups, lost) in
-            [(&[10_000, 20_000][..], 0), (&[20_000], 0), (&[20_000, 30_000], 0), (&[20_000], 1), (&[], 2), (&[], 2)]
-        {
+        for (backups, lost) in [
+            (&[10_000, 20_000][..], 0),
+            (&[20_000], 0),
+            (&[20_000, 30_000], 0),
+            (&[20_000], 1),
+            (&[], 2),
+            (&[], 2),
+        ] {
             record.update(&status(backups), at(200_000));
             assert_eq!(record.lost, lost, "{backups:?}");
         }
@@ -166,16 +193,32 @@ mod tests {
 
     #[test]
     fn a_backup_that_was_made_by_hand_is_never_late_nor_lost() {
-        let backup = |seconds, files| Backup { files: Some(files), ..Backup::new(at(seconds), Outcome::Ok) };
-        let item = Item { backups: vec![backup(500, 1100), backup(1000, 7)], ..Item::default() };
-        let expected = Expectation { schedule: Schedule::Unscheduled, grace: Duration::ZERO, since: at(0) };
+        let backup = |seconds, files| Backup {
+            files: Some(files),
+            ..Backup::new(at(seconds), Outcome::Ok)
+        };
+        let item = Item {
+            backups: vec![backup(500, 1100), backup(1000, 7)],
+            ..Item::default()
+        };
+        let expected = Expectation {
+            schedule: Schedule::Unscheduled,
+            grace: Duration::ZERO,
+            since: at(0),
+        };
         let mut record = Record::new(at(0));
         let status = Status::of(&item, &expected);
         assert_eq!(status.usual.files, None);
         record.update(&status, at(200_000));
-        assert_eq!((record.last_success, record.deadline), (Some(1000), Timestamp::MAX.as_second()));
+        assert_eq!(
+            (record.last_success, record.deadline),
+            (Some(1000), Timestamp::MAX.as_second())
+        );
         record.update(&Status::of(&Item::default(), &expected), at(200_000));
-        assert_eq!((record.last_success, record.deadline, record.lost), (None, Timestamp::MAX.as_second(), 0));
+        assert_eq!(
+            (record.last_success, record.deadline, record.lost),
+            (None, Timestamp::MAX.as_second(), 0)
+        );
         record.update(&Status::of(&item, &expected), at(200_000));
         record.disappeared(at(2000));
         assert_eq!((record.last_success, record.lost), (None, 0));
@@ -185,7 +228,13 @@ mod tests {
     fn where_the_source_lists_no_backups_none_is_lost() {
         let mut record = Record::new(at(100_000));
         record.update(&status(&[20_000]), at(200_000));
-        record.update(&Status { count: None, ..status(&[10_000]) }, at(200_000));
+        record.update(
+            &Status {
+                count: None,
+                ..status(&[10_000])
+            },
+            at(200_000),
+        );
         assert_eq!((record.lost, record.last_success), (0, Some(10_000)));
     }
 
@@ -196,16 +245,25 @@ mod tests {
         let deadline = record.deadline;
         record.disappeared(at(2000));
         record.disappeared(at(3000));
-        assert_eq!((record.lost, record.last_success, record.deadline), (1, None, deadline));
+        assert_eq!(
+            (record.lost, record.last_success, record.deadline),
+            (1, None, deadline)
+        );
         let year = Duration::from_secs(31_536_000);
-        assert_eq!([2000 + 31_536_000, 2001 + 31_536_000].map(|now| record.is_forgotten(year, at(now))), [false, true]);
+        assert_eq!(
+            [2000 + 31_536_000, 2001 + 31_536_000].map(|now| record.is_forgotten(year, at(now))),
+            [false, true]
+        );
         record.update(&status(&[4000]), at(200_000));
         assert!(!record.is_forgotten(year, at(200_000)));
     }
 
     #[test]
     fn backups_that_were_made_by_hand_are_never_lost() {
-        let by_hand = |backups: &[i64]| Status { interval: Duration::ZERO, ..status(backups) };
+        let by_hand = |backups: &[i64]| Status {
+            interval: Duration::ZERO,
+            ..status(backups)
+        };
         let mut record = Record::new(at(0));
         record.update(&by_hand(&[1000, 2000]), at(200_000));
         record.update(&by_hand(&[1000]), at(200_000));
@@ -216,6 +274,9 @@ mod tests {
     fn an_item_without_new_backups_is_forgotten_after_its_deadline() {
         let mut record = Record::new(at(0));
         record.update(&status(&[1000]), at(200_000));
-        assert_eq!([4700, 4701].map(|now| record.is_forgotten(Duration::from_secs(100), at(now))), [false, true]);
+        assert_eq!(
+            [4700, 4701].map(|now| record.is_forgotten(Duration::from_secs(100), at(now))),
+            [false, true]
+        );
     }
 }

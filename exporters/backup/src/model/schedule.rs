@@ -13,7 +13,8 @@ mod dialect;
 #[cfg(test)]
 mod tests;
 
-/// A run that starts this much before its time is the run of that time: clocks differ, and cron rounds.
+/// A run that starts this much before its time is the run of that time: clocks differ, and cron
+/// rounds.
 const EARLY: SignedDuration = SignedDuration::from_secs(60);
 
 /// A plan by which backups are made.
@@ -51,8 +52,9 @@ pub enum ScheduleError {
 }
 
 impl Schedule {
-    /// Reads the times of a crontab or of the key `cron`, with the meaning that cron gives them: five fields, or `@daily` and the like.
-    /// It also takes `@every 6h`, and a time zone before the times as `CRON_TZ=Europe/Berlin` or `TZ=…`. `zone` is used without one.
+    /// Reads the times of a crontab or of the key `cron`, with the meaning that cron gives them:
+    /// five fields, or `@daily` and the like. It also takes `@every 6h`, and a time zone before the
+    /// times as `CRON_TZ=Europe/Berlin` or `TZ=…`. `zone` is used without one.
     ///
     /// # Errors
     /// [`ScheduleError`].
@@ -60,8 +62,9 @@ impl Schedule {
         Schedule::read(text, zone, Dialect::Vixie)
     }
 
-    /// Reads the times of a CronJob or of a Schedule of Velero. A day that never comes, such as 31 February, is the usual way to write
-    /// one that is only started by hand: that is [`Schedule::Unscheduled`].
+    /// Reads the times of a CronJob or of a Schedule of Velero. A day that never comes, such as 31
+    /// February, is the usual way to write one that is only started by hand: that is
+    /// [`Schedule::Unscheduled`].
     ///
     /// # Errors
     /// [`ScheduleError`].
@@ -78,10 +81,13 @@ impl Schedule {
     /// [`ScheduleError`].
     pub fn of_kopia(line: &str, zone: &TimeZone) -> Result<Option<Schedule>, ScheduleError> {
         let text = line.split('#').next().unwrap_or_default().trim();
-        (!text.is_empty()).then(|| Schedule::read(text, zone, Dialect::Cronexpr)).transpose()
+        (!text.is_empty())
+            .then(|| Schedule::read(text, zone, Dialect::Cronexpr))
+            .transpose()
     }
 
-    /// One schedule of several: the next run is the earliest of theirs. [`Schedule::Unscheduled`] if there is none.
+    /// One schedule of several: the next run is the earliest of theirs. [`Schedule::Unscheduled`]
+    /// if there is none.
     #[must_use]
     pub fn earliest(mut schedules: Vec<Schedule>) -> Schedule {
         schedules.retain(|schedule| *schedule != Schedule::Unscheduled);
@@ -93,12 +99,17 @@ impl Schedule {
 
     fn read(text: &str, zone: &TimeZone, dialect: Dialect) -> Result<Schedule, ScheduleError> {
         let (text, zone) = without_zone(text, zone)?;
-        if let Some(interval) = text.strip_prefix("@every ").map(str::trim).and_then(go_duration)
+        if let Some(interval) = text
+            .strip_prefix("@every ")
+            .map(str::trim)
+            .and_then(go_duration)
             && (dialect == Dialect::Robfig || !interval.is_zero())
         {
             return Ok(Schedule::Every(interval.max(Duration::from_secs(1))));
         }
-        let translated = dialect.translate(text).and_then(|text| Cron::from_str(&text).ok());
+        let translated = dialect
+            .translate(text)
+            .and_then(|text| Cron::from_str(&text).ok());
         let cron = translated.map_or_else(|| Cron::from_str(text), Ok);
         let cron = cron.map_err(|error| ScheduleError::Cron(text.to_owned(), error.to_string()))?;
         let schedule = Schedule::Cron(Box::new(cron), zone);
@@ -114,13 +125,19 @@ impl Schedule {
     pub fn next_after(&self, last: Timestamp) -> Option<Timestamp> {
         match self {
             Schedule::Every(interval) => last.checked_add(*interval).ok(),
-            Schedule::Cron(cron, zone) => next_run(cron, last.checked_add(EARLY).ok()?.to_zoned_datetime(zone.clone())),
+            Schedule::Cron(cron, zone) => next_run(
+                cron,
+                last.checked_add(EARLY)
+                    .ok()?
+                    .to_zoned_datetime(zone.clone()),
+            ),
             Schedule::Several(all) => all.iter().filter_map(|one| one.next_after(last)).min(),
             Schedule::Unscheduled => None,
         }
     }
 
-    /// When the last run before `end` was expected to start. `None` for a schedule without fixed times.
+    /// When the last run before `end` was expected to start. `None` for a schedule without fixed
+    /// times.
     #[must_use]
     pub fn last_before(&self, end: Timestamp) -> Option<Timestamp> {
         match self {
@@ -128,7 +145,9 @@ impl Schedule {
             Schedule::Several(all) => all.iter().filter_map(|one| one.last_before(end)).max(),
             Schedule::Cron(cron, zone) => {
                 let end = end.checked_add(EARLY).ok()?.to_zoned_datetime(zone.clone());
-                cron.find_previous_occurrence(&end, true).ok().map(|run| run.timestamp())
+                cron.find_previous_occurrence(&end, true)
+                    .ok()
+                    .map(|run| run.timestamp())
             }
         }
     }
@@ -148,10 +167,14 @@ impl Schedule {
 }
 
 /// The times after `CRON_TZ=…` or `TZ=…`, and the zone that they are meant in.
-fn without_zone<'a>(text: &'a str, default: &TimeZone) -> Result<(&'a str, TimeZone), ScheduleError> {
+fn without_zone<'a>(
+    text: &'a str,
+    default: &TimeZone,
+) -> Result<(&'a str, TimeZone), ScheduleError> {
     let (mut text, mut zone) = (text.trim(), default.clone());
-    while let Some((name, rest)) =
-        ["CRON_TZ=", "TZ="].iter().find_map(|prefix| text.strip_prefix(prefix)?.split_once(char::is_whitespace))
+    while let Some((name, rest)) = ["CRON_TZ=", "TZ="]
+        .iter()
+        .find_map(|prefix| text.strip_prefix(prefix)?.split_once(char::is_whitespace))
     {
         // Go has two more names than the database.
         zone = match name {
@@ -165,7 +188,9 @@ fn without_zone<'a>(text: &'a str, default: &TimeZone) -> Result<(&'a str, TimeZ
 }
 
 fn next_run(cron: &Cron, after: ZonedDateTime) -> Option<Timestamp> {
-    cron.find_next_occurrence(&after, false).ok().map(|run| run.timestamp())
+    cron.find_next_occurrence(&after, false)
+        .ok()
+        .map(|run| run.timestamp())
 }
 
 /// A time zone by its name in the IANA database of this machine.

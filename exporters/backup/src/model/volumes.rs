@@ -10,7 +10,8 @@ use super::content::Storage;
 /// What one reading says of single volumes.
 #[derive(Clone, Debug, Default)]
 pub struct Volumes {
-    /// By claim, `namespace/name`: the newest copy in each item, for each uid that the name has had.
+    /// By claim, `namespace/name`: the newest copy in each item, for each uid that the name has
+    /// had.
     pub(crate) copies: BTreeMap<String, Vec<VolumeCopy>>,
     /// By item: the volumes that its newest backup failed to copy.
     pub(crate) failed: BTreeMap<String, BTreeSet<String>>,
@@ -38,7 +39,8 @@ pub(crate) struct VolumeCopy {
     pub(crate) expires: Option<Timestamp>,
     /// When the backup after this one starts, if one is expected.
     pub(crate) next: Option<Timestamp>,
-    /// When it is overdue, if it is in an incomplete backup. That of a good one is the deadline of its item.
+    /// When it is overdue, if it is in an incomplete backup. That of a good one is the deadline of
+    /// its item.
     pub(crate) deadline: Option<Timestamp>,
 }
 

@@ -17,18 +17,27 @@ fn known(word: &str) -> Option<&'static Program> {
     PROGRAMS.iter().find(|program| program.name == name)
 }
 
-/// The program of a command that makes a backup, and its arguments. It may be started by another one, such as `nice`.
+/// The program of a command that makes a backup, and its arguments. It may be started by another
+/// one, such as `nice`.
 #[must_use]
 pub fn find(mut words: &[String]) -> Option<(&'static str, &[String])> {
     while let Some(inner) = wrapped(words) {
-        let Command::Words(next) = inner.command else { return None };
-        if let Some(program) = inner.image.and_then(known).filter(|program| program.makes_backup(next)) {
+        let Command::Words(next) = inner.command else {
+            return None;
+        };
+        if let Some(program) = inner
+            .image
+            .and_then(known)
+            .filter(|program| program.makes_backup(next))
+        {
             return Some((program.name, next));
         }
         words = next;
     }
     let (first, arguments) = words.split_first()?;
-    known(first).filter(|program| program.makes_backup(arguments)).map(|program| (program.name, arguments))
+    known(first)
+        .filter(|program| program.makes_backup(arguments))
+        .map(|program| (program.name, arguments))
 }
 
 /// Whether a program is one of those that can make backups.
@@ -52,26 +61,34 @@ pub fn is_launcher(word: &str) -> bool {
 /// Whether a text, such as the command of a container, names one of the programs.
 #[must_use]
 pub fn is_named_in(text: &str) -> bool {
-    let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
+    let is_of_name =
+        |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
     let words: Vec<&str> = text.split(|letter| !is_of_name(letter)).collect();
-    PROGRAMS.iter().any(|program| words.contains(&program.name) && (!program.is_general || program.has_verb(&words)))
+    PROGRAMS.iter().any(|program| {
+        words.contains(&program.name) && (!program.is_general || program.has_verb(&words))
+    })
 }
 
 /// The target under which `gjallarhorn-exporter run` records a backup.
 #[must_use]
 pub fn recorded_as(words: &[String]) -> Option<&str> {
-    let own = wrapped(words).filter(|_| name(&words[0]) == "gjallarhorn-exporter")?.arguments;
+    let own = wrapped(words)
+        .filter(|_| name(&words[0]) == "gjallarhorn-exporter")?
+        .arguments;
     option(own, &["--target"]).filter(|_| option(own, &["--event"]) != Some("verify"))
 }
 
 /// The value of the first of these options that is there, as `--name value` or `--name=value`.
 #[must_use]
 pub fn option<'w>(words: &'w [String], names: &[&str]) -> Option<&'w str> {
-    words.iter().enumerate().find_map(|(place, word)| match word.split_once('=') {
-        Some((name, value)) if names.contains(&name) => Some(value),
-        _ if names.contains(&word.as_str()) => words.get(place + 1).map(String::as_str),
-        _ => None,
-    })
+    words
+        .iter()
+        .enumerate()
+        .find_map(|(place, word)| match word.split_once('=') {
+            Some((name, value)) if names.contains(&name) => Some(value),
+            _ if names.contains(&word.as_str()) => words.get(place + 1).map(String::as_str),
+            _ => None,
+        })
 }
 
 /// What a command of restic says of its repository.
@@ -83,15 +100,25 @@ pub struct Repository {
     pub password_file: Option<String>,
 }
 
-/// The repository of a command of restic with these arguments and variables. `None` if its address is not known.
+/// The repository of a command of restic with these arguments and variables. `None` if its address
+/// is not known.
 #[must_use]
 pub fn repository(arguments: &[String], variables: &Variables) -> Option<Repository> {
-    let password_file = match arguments.iter().any(|word| word == "--insecure-no-password") {
+    let password_file = match arguments
+        .iter()
+        .any(|word| word == "--insecure-no-password")
+    {
         true => Some("/dev/null"),
-        false => option(arguments, &["-p", "--password-file"]).or_else(|| variables.get("RESTIC_PASSWORD_FILE")),
+        false => option(arguments, &["-p", "--password-file"])
+            .or_else(|| variables.get("RESTIC_PASSWORD_FILE")),
     };
-    let password_file = password_file.filter(|path| path.starts_with('/') && !path.contains('$')).map(str::to_owned);
-    Some(Repository { address: without_user(address(arguments, variables)?)?, password_file })
+    let password_file = password_file
+        .filter(|path| path.starts_with('/') && !path.contains('$'))
+        .map(str::to_owned);
+    Some(Repository {
+        address: without_user(address(arguments, variables)?)?,
+        password_file,
+    })
 }
 
 /// The address of the repository as the command has it, perhaps with a password.
@@ -100,8 +127,8 @@ pub fn address<'a>(arguments: &'a [String], variables: &'a Variables) -> Option<
     option(arguments, &["-r", "--repo"]).or_else(|| variables.get("RESTIC_REPOSITORY"))
 }
 
-/// `rest:http://user:password@host/` without the user and the password. `None` if a part of them may be left, or if only the
-/// running shell knows the address.
+/// `rest:http://user:password@host/` without the user and the password. `None` if a part of them
+/// may be left, or if only the running shell knows the address.
 fn without_user(address: &str) -> Option<String> {
     let address = match address.split_once("://") {
         Some((scheme, rest)) => {
@@ -130,23 +157,39 @@ mod tests {
             ("nice -n 19 ionice -c3 rsync -a /srv nas:", Some("rsync")),
             ("sudo -u postgres pg_dump shop", Some("pg_dump")),
             ("flock -n /run/borg.lock borg create ::x /srv", Some("borg")),
-            ("gjallarhorn-exporter run --target photos -- rsync -a /srv nas:", Some("rsync")),
+            (
+                "gjallarhorn-exporter run --target photos -- rsync -a /srv nas:",
+                Some("rsync"),
+            ),
             ("kopia snapshot create /srv", Some("kopia")),
             ("echo rsync", None),
             ("command -v restic", None),
             ("apt-get install restic backup", None),
         ] {
-            assert_eq!(find(&words(line)).map(|(program, _)| program), expected, "{line}");
+            assert_eq!(
+                find(&words(line)).map(|(program, _)| program),
+                expected,
+                "{line}"
+            );
         }
         assert!(is_named_in("/bin/sh -c 'pg_dump shop|gzip'") && !is_named_in("my-restic restic2"));
-        assert!(is_named_in(r#"["etcdctl","snapshot","save"]"#) && !is_named_in("etcdctl defrag; tar x; zfs list"));
+        assert!(
+            is_named_in(r#"["etcdctl","snapshot","save"]"#)
+                && !is_named_in("etcdctl defrag; tar x; zfs list")
+        );
     }
 
     #[test]
     fn a_recorded_command_names_its_target() {
         let recorded = |line: &str| recorded_as(&words(line)).map(str::to_owned);
-        assert_eq!(recorded("/usr/bin/gjallarhorn-exporter run --target=photos -- rsync -a"), Some("photos".into()));
-        assert_eq!(recorded("gjallarhorn-exporter run --target photos -- rsync"), Some("photos".into()));
+        assert_eq!(
+            recorded("/usr/bin/gjallarhorn-exporter run --target=photos -- rsync -a"),
+            Some("photos".into())
+        );
+        assert_eq!(
+            recorded("gjallarhorn-exporter run --target photos -- rsync"),
+            Some("photos".into())
+        );
         assert_eq!(recorded("rsync --target photos"), None);
     }
 
@@ -159,17 +202,32 @@ mod tests {
             let found = repository(&words(line), &variables);
             found.map(|found| (found.address, found.password_file.unwrap_or_default()))
         };
-        assert_eq!(found("backup /home"), Some(("/srv/a".into(), "/etc/a".into())));
-        assert_eq!(found("--repo=/srv/b -p /etc/b backup /home"), Some(("/srv/b".into(), "/etc/b".into())));
-        assert_eq!(found("-p hunter2 backup"), Some(("/srv/a".into(), String::new())));
+        assert_eq!(
+            found("backup /home"),
+            Some(("/srv/a".into(), "/etc/a".into()))
+        );
+        assert_eq!(
+            found("--repo=/srv/b -p /etc/b backup /home"),
+            Some(("/srv/b".into(), "/etc/b".into()))
+        );
+        assert_eq!(
+            found("-p hunter2 backup"),
+            Some(("/srv/a".into(), String::new()))
+        );
         assert_eq!(found("-r $1 backup"), None);
     }
 
     #[test]
     fn no_part_of_a_password_is_left_in_an_address() {
         for (address, expected) in [
-            ("rest:http://odin:hunter2@nas.lan:8000/a", Some("rest:http://nas.lan:8000/a")),
-            ("rest:http://odin:hunt@er2@nas.lan", Some("rest:http://nas.lan")),
+            (
+                "rest:http://odin:hunter2@nas.lan:8000/a",
+                Some("rest:http://nas.lan:8000/a"),
+            ),
+            (
+                "rest:http://odin:hunt@er2@nas.lan",
+                Some("rest:http://nas.lan"),
+            ),
             ("rest:http://odin:1/hunter2@nas.lan/a", None),
             ("s3:https://minio.lan/b?key=hunter2", None),
             ("sftp:odin@nas:/srv", None),

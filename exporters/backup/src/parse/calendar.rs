@@ -1,8 +1,9 @@
 //! `OnCalendar=` of systemd timers as a cron expression: systemd.time(7), "Calendar Events".
 //!
-//! Converted is what cron can say too: words such as `daily`; weekdays; days, months, hours and minutes with `*`, lists, ranges and
-//! steps; a time zone. Years, the last days of a month (`~`), several runs in a minute, and weekdays together with days of the
-//! month (for cron one of them is enough) are not.
+//! Converted is what cron can say too: words such as `daily`; weekdays; days, months, hours and
+//! minutes with `*`, lists, ranges and steps; a time zone. Years, the last days of a month (`~`),
+//! several runs in a minute, and weekdays together with days of the month (for cron one of them is
+//! enough) are not.
 
 /// The words that stand for a whole calendar event.
 const WORDS: &[(&str, &str)] = &[
@@ -19,11 +20,16 @@ const WORDS: &[(&str, &str)] = &[
 /// Monday is 1 and Sunday 7, so that a range can end with it.
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
-/// The cron expression of a calendar event, and its time zone if it names one. `None` if cron cannot say it.
+/// The cron expression of a calendar event, and its time zone if it names one. `None` if cron
+/// cannot say it.
 #[must_use]
 pub fn cron(event: &str) -> Option<(String, Option<&str>)> {
     let mut parts = event.split_whitespace().peekable();
-    let word = parts.peek().and_then(|first| WORDS.iter().find(|(word, _)| word.eq_ignore_ascii_case(first)));
+    let word = parts.peek().and_then(|first| {
+        WORDS
+            .iter()
+            .find(|(word, _)| word.eq_ignore_ascii_case(first))
+    });
     let cron = if let Some((_, cron)) = word {
         parts.next();
         (*cron).to_owned()
@@ -36,7 +42,8 @@ pub fn cron(event: &str) -> Option<(String, Option<&str>)> {
         }
         let weekdays = weekdays.map_or(Some("*".to_owned()), |list| field(list, 7, weekday))?;
         let (month, day) = date.map_or(Some(("*".to_owned(), "*".to_owned())), month_and_day)?;
-        let (hour, minute) = time.map_or(Some(("0".to_owned(), "0".to_owned())), hour_and_minute)?;
+        let (hour, minute) =
+            time.map_or(Some(("0".to_owned(), "0".to_owned())), hour_and_minute)?;
         if weekdays != "*" && day != "*" {
             return None;
         }
@@ -47,7 +54,11 @@ pub fn cron(event: &str) -> Option<(String, Option<&str>)> {
 }
 
 fn month_and_day(date: &str) -> Option<(String, String)> {
-    let (month, day) = date.strip_prefix("*-").filter(|rest| rest.contains('-')).unwrap_or(date).split_once('-')?;
+    let (month, day) = date
+        .strip_prefix("*-")
+        .filter(|rest| rest.contains('-'))
+        .unwrap_or(date)
+        .split_once('-')?;
     Some((field(month, 12, number)?, field(day, 31, number)?))
 }
 
@@ -62,7 +73,9 @@ fn hour_and_minute(time: &str) -> Option<(String, String)> {
 /// A list of values, ranges (`1..5`) and steps (`0/15`) in the syntax of cron.
 fn field(list: &str, most: u8, value: fn(&str) -> Option<u8>) -> Option<String> {
     let one = |part: &str| {
-        let (range, step) = part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
+        let (range, step) = part
+            .split_once('/')
+            .map_or((part, None), |(range, step)| (range, Some(step)));
         let range = match (range.split_once(".."), step) {
             _ if range == "*" => "*".to_owned(),
             (Some((from, to)), _) => format!("{}-{}", value(from)?, value(to)?),
@@ -116,10 +129,19 @@ mod tests {
             ("12-24 08:00", "0 8 24 12 *"),
         ] {
             assert_eq!(cron(event), Some((expected.to_owned(), None)), "{event}");
-            assert!(Schedule::parse(expected, &TimeZone::UTC).is_ok(), "{expected}");
+            assert!(
+                Schedule::parse(expected, &TimeZone::UTC).is_ok(),
+                "{expected}"
+            );
         }
-        assert_eq!(cron("*-*-* 02:30:00 Europe/Berlin"), Some(("30 2 * * *".to_owned(), Some("Europe/Berlin"))));
-        assert_eq!(cron("daily UTC"), Some(("0 0 * * *".to_owned(), Some("UTC"))));
+        assert_eq!(
+            cron("*-*-* 02:30:00 Europe/Berlin"),
+            Some(("30 2 * * *".to_owned(), Some("Europe/Berlin")))
+        );
+        assert_eq!(
+            cron("daily UTC"),
+            Some(("0 0 * * *".to_owned(), Some("UTC")))
+        );
     }
 
     #[test]

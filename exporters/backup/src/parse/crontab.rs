@@ -16,7 +16,11 @@ pub enum Line<'t> {
 
 /// The lines that count. In the files of the system a user stands before the command: `has_user`.
 pub fn lines(text: &str, has_user: bool) -> impl Iterator<Item = Line<'_>> {
-    let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.starts_with('#'));
+    let lines = text
+        .trim_start_matches('\u{feff}')
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.starts_with('#'));
     lines.filter_map(move |line| variable(line).or_else(|| command(line, has_user)))
 }
 
@@ -24,13 +28,17 @@ pub fn lines(text: &str, has_user: bool) -> impl Iterator<Item = Line<'_>> {
 #[must_use]
 pub fn user(line: &str) -> Option<&str> {
     let line = line.trim_start_matches('\u{feff}').trim_start();
-    line.split_whitespace().nth(if line.starts_with('@') { 1 } else { 5 })
+    line.split_whitespace()
+        .nth(if line.starts_with('@') { 1 } else { 5 })
 }
 
 fn variable(line: &str) -> Option<Line<'_>> {
     let (name, value) = line.split_once('=')?;
     let name = name.trim_end();
-    let is_name = !name.is_empty() && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_');
+    let is_name = !name.is_empty()
+        && name
+            .chars()
+            .all(|letter| letter.is_ascii_alphanumeric() || letter == '_');
     is_name.then(|| Line::Variable(name, value.trim_start().trim_matches(['"', '\''])))
 }
 
@@ -45,9 +53,14 @@ fn command(line: &str, has_user: bool) -> Option<Line<'_>> {
         rest = after.trim_start();
     }
     // What is behind a `%` is the input of the command.
-    let end = rest.match_indices('%').find(|(place, _)| !rest[..*place].ends_with('\\'));
+    let end = rest
+        .match_indices('%')
+        .find(|(place, _)| !rest[..*place].ends_with('\\'));
     let command = end.map_or(rest, |(place, _)| &rest[..place]);
-    (!command.is_empty()).then(|| Line::Command { schedule: schedule.join(" "), command })
+    (!command.is_empty()).then(|| Line::Command {
+        schedule: schedule.join(" "),
+        command,
+    })
 }
 
 #[cfg(test)]
@@ -60,7 +73,10 @@ mod tests {
     fn commands_and_variables_are_found() {
         let text = "# m h dom mon dow user command\nMAILTO = \"anna\"\n\n30 2 * * *\troot  rsync -a /srv /mnt%input\n\
                     @daily root date +\\%F\n0 3 * *\n0 3 * * * root\n";
-        let command = |schedule: &str, command| Line::Command { schedule: schedule.to_owned(), command };
+        let command = |schedule: &str, command| Line::Command {
+            schedule: schedule.to_owned(),
+            command,
+        };
         let expected = [
             Line::Variable("MAILTO", "anna"),
             command("30 2 * * *", "rsync -a /srv /mnt"),

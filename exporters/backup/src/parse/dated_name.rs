@@ -1,5 +1,5 @@
-//! Names with a date in them, such as `2026-12-18` or `pg-20261218.dump`. The format is that of `date` and strftime(3), with
-//! the wildcards of a shell.
+//! Names with a date in them, such as `2026-12-18` or `pg-20261218.dump`. The format is that of
+//! `date` and strftime(3), with the wildcards of a shell.
 
 use jiff::civil::Time;
 use jiff::fmt::strtime::{self, BrokenDownTime};
@@ -41,8 +41,13 @@ impl DatedName {
         let sample = Timestamp::UNIX_EPOCH.to_zoned_datetime(TimeZone::UTC);
         let name = strtime::format(format, &sample).map_err(wrong)?;
         strtime::parse(format, name).map_err(wrong)?;
-        let pattern = format.contains(WILDCARDS).then(|| NamePattern::new(format, true));
-        Ok(DatedName { format: format.to_owned(), pattern })
+        let pattern = format
+            .contains(WILDCARDS)
+            .then(|| NamePattern::new(format, true));
+        Ok(DatedName {
+            format: format.to_owned(),
+            pattern,
+        })
     }
 
     /// As it was written.
@@ -51,17 +56,20 @@ impl DatedName {
         &self.format
     }
 
-    /// Whether a file with this format is meant even if it looks like a log or the like: the format itself says so.
+    /// Whether a file with this format is meant even if it looks like a log or the like: the format
+    /// itself says so.
     #[must_use]
     pub fn is_explicit(&self) -> bool {
         self.pattern.is_none() || is_no_backup(&self.format)
     }
 
-    /// What a name says of the time of its backup, by the clock of `zone`: `None` if it does not have the format, no period if
-    /// the format has no whole date.
+    /// What a name says of the time of its backup, by the clock of `zone`: `None` if it does not
+    /// have the format, no period if the format has no whole date.
     #[must_use]
     pub fn read(&self, name: &str, zone: &TimeZone) -> Option<Option<Period>> {
-        let fields = strtime::parse(&self.format, name).ok().or_else(|| self.pattern.as_ref()?.read(name))?;
+        let fields = strtime::parse(&self.format, name)
+            .ok()
+            .or_else(|| self.pattern.as_ref()?.read(name))?;
         Some(period(&fields, zone))
     }
 }
@@ -80,7 +88,13 @@ fn period(fields: &BrokenDownTime, zone: &TimeZone) -> Option<Period> {
     }
     let date = fields.to_date().ok()?;
     let [hour, minute, second] = [fields.hour(), fields.minute(), fields.second()];
-    let time = Time::new(hour.unwrap_or(0), minute.unwrap_or(0), second.unwrap_or(0), 0).ok()?;
+    let time = Time::new(
+        hour.unwrap_or(0),
+        minute.unwrap_or(0),
+        second.unwrap_or(0),
+        0,
+    )
+    .ok()?;
     let from = date.to_datetime(time);
     let length = match (hour, minute, second) {
         (None, ..) => 1.day(),
@@ -88,11 +102,17 @@ fn period(fields: &BrokenDownTime, zone: &TimeZone) -> Option<Period> {
         (_, _, None) => 1.minute(),
         _ => 1.second(),
     };
-    let moment = |time: jiff::civil::DateTime| Some(time.to_zoned_datetime(zone.clone()).ok()?.timestamp());
-    let to = moment(from.checked_add(length).ok()?)?.checked_sub(SignedDuration::from_secs(1)).ok()?;
+    let moment =
+        |time: jiff::civil::DateTime| Some(time.to_zoned_datetime(zone.clone()).ok()?.timestamp());
+    let to = moment(from.checked_add(length).ok()?)?
+        .checked_sub(SignedDuration::from_secs(1))
+        .ok()?;
     let from = moment(from)?;
     // An hour that the change to summer time leaves out has no length.
-    Some(Period { from, to: to.max(from) })
+    Some(Period {
+        from,
+        to: to.max(from),
+    })
 }
 
 #[cfg(test)]
@@ -116,13 +136,19 @@ mod tests {
         let day = days("2026-12-17T23:00:00Z", "2026-12-18T22:59:59Z");
         assert_eq!(read("%Y-%m-%d", "2026-12-18"), day);
         assert_eq!(read("pg-%Y%m%d.dump", "pg-20261218.dump"), day);
-        assert_eq!(read("%Y-%m-%d_%H%M", "2026-12-18_0230"), days("2026-12-18T01:30:00Z", "2026-12-18T01:30:59Z"));
+        assert_eq!(
+            read("%Y-%m-%d_%H%M", "2026-12-18_0230"),
+            days("2026-12-18T01:30:00Z", "2026-12-18T01:30:59Z")
+        );
         assert_eq!(
             read("%Y%m%dT%H%M%S%z", "20261218T023000+0000"),
             days("2026-12-18T02:30:00Z", "2026-12-18T02:30:00Z")
         );
         // 23 hours.
-        assert_eq!(read("%F", "2027-03-28"), days("2027-03-27T23:00:00Z", "2027-03-28T21:59:59Z"));
+        assert_eq!(
+            read("%F", "2027-03-28"),
+            days("2027-03-27T23:00:00Z", "2027-03-28T21:59:59Z")
+        );
     }
 
     #[test]
@@ -141,14 +167,20 @@ mod tests {
             assert_eq!(read("%Y-%m-%d", name), None, "{name}");
         }
         // As rsnapshot names them: the time is that of the folder.
-        assert_eq!((read("daily.0", "daily.0"), read("daily.0", "daily.1")), (Some(None), None));
+        assert_eq!(
+            (read("daily.0", "daily.0"), read("daily.0", "daily.1")),
+            (Some(None), None)
+        );
         assert_eq!(read("%Y-%m", "2026-12"), Some(None));
     }
 
     #[test]
     fn a_format_that_cannot_be_read_is_refused() {
         let error = DatedName::new("%Y-%m-%!").unwrap_err();
-        assert!(error.contains("`%Y-%m-%!`") && error.contains("%Y%m%d"), "{error}");
+        assert!(
+            error.contains("`%Y-%m-%!`") && error.contains("%Y%m%d"),
+            "{error}"
+        );
     }
 
     proptest! {

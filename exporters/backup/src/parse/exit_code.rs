@@ -7,9 +7,19 @@ use super::shell;
 use super::wrapper::{Command, OwnFailure, wrapped};
 use crate::model::Outcome;
 
-/// Programs whose exit codes have more to say than "0 is good". Those of borgmatic, kopia and the programs that dump a database
-/// have not.
-pub const KNOWN: &[&str] = &["borg", "rclone", "rdiff-backup", "restic", "rsnapshot", "rsync", "tar", "unison", "zip"];
+/// Programs whose exit codes have more to say than "0 is good". Those of borgmatic, kopia and the
+/// programs that dump a database have not.
+pub const KNOWN: &[&str] = &[
+    "borg",
+    "rclone",
+    "rdiff-backup",
+    "restic",
+    "rsnapshot",
+    "rsync",
+    "tar",
+    "unison",
+    "zip",
+];
 
 /// Commands that only prepare for the next one.
 const PREPARING: &[&str] = &[".", "cd", "mkdir", "set", "source", "umask"];
@@ -20,8 +30,9 @@ const AT_ONCE: Duration = Duration::from_secs(1);
 
 /// How a backup ended whose program ended with this exit code.
 ///
-/// Sources: the manuals of rsync ("EXIT VALUES"), restic ("Scripting"), borg 1.2, 1.4 and 2 ("Return codes", "Message IDs"), GNU tar,
-/// rclone, rsnapshot, unison and zip; `Globals.py` of rdiff-backup 2.2.
+/// Sources: the manuals of rsync ("EXIT VALUES"), restic ("Scripting"), borg 1.2, 1.4 and 2
+/// ("Return codes", "Message IDs"), GNU tar, rclone, rsnapshot, unison and zip; `Globals.py` of
+/// rdiff-backup 2.2.
 #[must_use]
 pub fn outcome(program: &str, code: i32) -> Outcome {
     match (program, code) {
@@ -29,7 +40,8 @@ pub fn outcome(program: &str, code: i32) -> Outcome {
         (_, 0) | ("rclone", 9) => Outcome::Ok,
         // A file changed or vanished while it was read.
         ("borg", 100) | ("rdiff-backup", 8 | 10) | ("rsync", 24) | ("tar", 1) => Outcome::Warning,
-        // borg has 1 for all warnings, and with modern codes for several kinds at once. 124 to 127 come from `timeout` and from shells.
+        // borg has 1 for all warnings, and with modern codes for several kinds at once. 124 to 127
+        // come from `timeout` and from shells.
         ("borg", 1 | 101..=123)
         | ("rclone", 6 | 8 | 10)
         | ("rdiff-backup", 4 | 6 | 12 | 14)
@@ -53,7 +65,9 @@ pub fn meaning(program: &str, code: i32) -> Option<&'static str> {
         ("borg", 100) | ("tar", 1) => "a file changed while it was read",
         ("borg", 105) => "a file may not be read",
         ("borg", 107) => "a file or directory was not found",
-        ("borg", 102..=112) | ("restic", 3) | ("rsync", 23) | ("zip", 18) => "some files could not be read or copied",
+        ("borg", 102..=112) | ("restic", 3) | ("rsync", 23) | ("zip", 18) => {
+            "some files could not be read or copied"
+        }
         ("rclone", 8 | 10) => "it stopped at its limit of bytes or time",
         ("restic", 10) => "the repository does not exist",
         ("restic", 11) => "the repository is locked",
@@ -82,7 +96,10 @@ impl Origin {
         for _ in 0..DEEPEST {
             let Some(inner) = wrapped(&words) else { break };
             failure = failure.max(inner.failure);
-            let next = match (inner.image.filter(|image| KNOWN.contains(image)), inner.command) {
+            let next = match (
+                inner.image.filter(|image| KNOWN.contains(image)),
+                inner.command,
+            ) {
                 (Some(image), _) => vec![image.to_owned()],
                 (None, Command::Words(next)) => next.to_vec(),
                 (None, Command::Text(text)) => only_command(&text, &mut failure),
@@ -96,13 +113,22 @@ impl Origin {
             "borg1" | "borg2" | "borgbackup" => "borg",
             program => program,
         };
-        Origin { program: program.to_owned(), failure }
+        Origin {
+            program: program.to_owned(),
+            failure,
+        }
     }
 
-    /// How a backup ended that took so long. tar's warning is 1, and so is a lock that `flock` did not get.
+    /// How a backup ended that took so long. tar's warning is 1, and so is a lock that `flock` did
+    /// not get.
     #[must_use]
     pub fn outcome(&self, code: i32, took: Duration) -> Outcome {
-        let may_not_have_run = self.failure >= if took < AT_ONCE { OwnFailure::AtOnce } else { OwnFailure::AnyTime };
+        let may_not_have_run = self.failure
+            >= if took < AT_ONCE {
+                OwnFailure::AtOnce
+            } else {
+                OwnFailure::AnyTime
+            };
         match outcome(&self.program, code) {
             Outcome::Warning if code == 1 && may_not_have_run => Outcome::Failed,
             outcome => outcome,
@@ -117,14 +143,31 @@ fn only_command(text: &str, failure: &mut OwnFailure) -> Vec<String> {
     if outline.has_redirection || !outline.commands.is_empty() {
         *failure = OwnFailure::AtOnce.max(*failure);
     }
-    if outline.commands.iter().all(|words| PREPARING.contains(&words[0].as_str())) { last } else { Vec::new() }
+    if outline
+        .commands
+        .iter()
+        .all(|words| PREPARING.contains(&words[0].as_str()))
+    {
+        last
+    } else {
+        Vec::new()
+    }
 }
 
 /// The name of the program that a command line runs, as [`Origin::of`] finds it.
 #[must_use]
 pub fn program<'a>(words: &'a [&'a str]) -> &'a str {
-    let program = Origin::of(&words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>()).program;
-    words.iter().find_map(|word| word.matches(&program).next()).unwrap_or_default()
+    let program = Origin::of(
+        &words
+            .iter()
+            .map(|word| (*word).to_owned())
+            .collect::<Vec<_>>(),
+    )
+    .program;
+    words
+        .iter()
+        .find_map(|word| word.matches(&program).next())
+        .unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -156,9 +199,15 @@ mod tests {
             ("backup.sh", &[0], Outcome::Ok),
             ("backup.sh", &[23], Failed),
         ] {
-            codes.iter().for_each(|code| assert_eq!(outcome(program, *code), expected, "{program} {code}"));
+            codes
+                .iter()
+                .for_each(|code| assert_eq!(outcome(program, *code), expected, "{program} {code}"));
         }
-        assert!(KNOWN.iter().all(|program| (1..=255).any(|code| outcome(program, code) != Failed)));
+        assert!(
+            KNOWN
+                .iter()
+                .all(|program| (1..=255).any(|code| outcome(program, code) != Failed))
+        );
     }
 
     #[test]
@@ -210,7 +259,11 @@ mod tests {
             ("flock -w 60 -E 99 /lock tar c", [Failed, Warning]),
             ("docker exec x tar c", [Failed, Failed]),
         ] {
-            assert_eq!([0, 60].map(|took| origin(line).outcome(1, Duration::from_secs(took))), expected, "{line}");
+            assert_eq!(
+                [0, 60].map(|took| origin(line).outcome(1, Duration::from_secs(took))),
+                expected,
+                "{line}"
+            );
         }
     }
 }

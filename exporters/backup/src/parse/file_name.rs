@@ -1,8 +1,12 @@
-//! What the name of a file says about it: whether it is a backup at all, and whether its size shows that it holds nothing.
+//! What the name of a file says about it: whether it is a backup at all, and whether its size shows
+//! that it holds nothing.
 
-/// Endings of files that are still being written: those of scripts, rclone, curl, browsers, WinSCP, vzdump and editors.
-const UNFINISHED: &str = "crdownload filepart in-progress incomplete inprogress new part partial swp temp tmp";
-/// Endings of what is written beside a backup: logs, locks, markers, checksums, signatures, and the list of `tar -g`.
+/// Endings of files that are still being written: those of scripts, rclone, curl, browsers, WinSCP,
+/// vzdump and editors.
+const UNFINISHED: &str =
+    "crdownload filepart in-progress incomplete inprogress new part partial swp temp tmp";
+/// Endings of what is written beside a backup: logs, locks, markers, checksums, signatures, and the
+/// list of `tar -g`.
 const COMPANIONS: &str = "\
     err log out lck lock pid done failed ok protected stamp status success timestamp \
     b2 b2sum b3 blake2 blake3 checksum checksums cksum crc crc32 hash md5 md5sum par2 sfv sha sha1 sha1sum sha224 sha256 sha256sum \
@@ -17,8 +21,8 @@ const DUMPS: &str = "\
 /// Words in the names of backups that hold only what has changed.
 const INCREMENTAL: &str = "binlog delta diff differential inc incr increment incremental wal";
 
-/// The size of nothing in each format, as the programs write it with their default settings. That of `tar` is an archive without
-/// a member.
+/// The size of nothing in each format, as the programs write it with their default settings. That
+/// of `tar` is an archive without a member.
 const NOTHING: &[(&str, &[u64])] = &[
     (".bz2", &[14]),
     (".gz", &[20]),
@@ -37,7 +41,8 @@ const NOTHING: &[(&str, &[u64])] = &[
 
 /// Whether a list of words that are separated by spaces has this one, in any case.
 pub(super) fn has(list: &str, word: &str) -> bool {
-    list.split(' ').any(|known| known.eq_ignore_ascii_case(word))
+    list.split(' ')
+        .any(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// Whether this is the ending of a compressed or encrypted file.
@@ -45,10 +50,14 @@ pub(super) fn is_packed(ending: &str) -> bool {
     has(PACKED, ending)
 }
 
-/// The ending that says what a file is: `log` of `backup.log.2.gz`. It is the whole name if there is no other.
+/// The ending that says what a file is: `log` of `backup.log.2.gz`. It is the whole name if there
+/// is no other.
 fn ending(name: &str) -> &str {
-    let is_added = |ending: &&str| is_packed(ending) || ending.bytes().all(|byte| byte.is_ascii_digit());
-    name.rsplit('.').find(|ending| !is_added(ending)).unwrap_or_default()
+    let is_added =
+        |ending: &&str| is_packed(ending) || ending.bytes().all(|byte| byte.is_ascii_digit());
+    name.rsplit('.')
+        .find(|ending| !is_added(ending))
+        .unwrap_or_default()
 }
 
 /// Whether a file is not whole yet, or was left when its program was killed.
@@ -57,9 +66,15 @@ pub fn is_unfinished(name: &str) -> bool {
     let last = name.rsplit_once('.').map_or("", |(_, last)| last);
     let is_random = last.len() == 6 && last.bytes().all(|byte| byte.is_ascii_alphanumeric());
     // rsync and mktemp add six letters; rsync also hides the file.
-    let is_of_rsync = is_random && !has(DUMPS, last) && name.starts_with('.') && name.matches('.').count() > 1;
-    let is_of_mktemp = is_random && name.rsplit('.').nth(1).is_some_and(|before| has(UNFINISHED, before));
-    let is_marked = name.contains('.') && (has(UNFINISHED, ending(name)) || ending(name) == "minio");
+    let is_of_rsync =
+        is_random && !has(DUMPS, last) && name.starts_with('.') && name.matches('.').count() > 1;
+    let is_of_mktemp = is_random
+        && name
+            .rsplit('.')
+            .nth(1)
+            .is_some_and(|before| has(UNFINISHED, before));
+    let is_marked =
+        name.contains('.') && (has(UNFINISHED, ending(name)) || ending(name) == "minio");
     is_of_rsync || is_of_mktemp || is_marked || name.ends_with('~') || name.starts_with(".nfs")
 }
 
@@ -70,7 +85,8 @@ pub fn is_companion(name: &str) -> bool {
     // logrotate adds `-20261218`. The log of a database is data.
     let ending = ending(name).split('-').next().unwrap_or_default();
     let is_archive = has(DUMPS, name.rsplit('.').next().unwrap_or_default());
-    (has(COMPANIONS, ending) && !is_archive) || (has(WHOLE_NAMES, first) && (!is_dump(name) || first == "Thumbs"))
+    (has(COMPANIONS, ending) && !is_archive)
+        || (has(WHOLE_NAMES, first) && (!is_dump(name) || first == "Thumbs"))
 }
 
 /// Whether a file among backups is none: it is unfinished, a companion, or hidden.
@@ -80,7 +96,8 @@ pub fn is_no_backup(name: &str) -> bool {
     is_hidden || is_unfinished(name) || is_companion(name)
 }
 
-/// The name of the file that this one is the signature of, if that file exists. Otherwise it is an encrypted backup.
+/// The name of the file that this one is the signature of, if that file exists. Otherwise it is an
+/// encrypted backup.
 #[must_use]
 pub fn signed(name: &str) -> Option<&str> {
     name.strip_suffix(".asc")
@@ -95,15 +112,21 @@ pub fn is_dump(name: &str) -> bool {
 /// Whether a name says that the backup holds only what has changed.
 #[must_use]
 pub fn is_incremental(name: &str) -> bool {
-    name.split(|letter: char| !letter.is_ascii_alphabetic()).any(|word| has(INCREMENTAL, word))
+    name.split(|letter: char| !letter.is_ascii_alphabetic())
+        .any(|word| has(INCREMENTAL, word))
 }
 
 /// Whether a compressed file has exactly the size of one without content.
 #[must_use]
 pub fn holds_nothing(name: &str, size: u64) -> bool {
     // `gzip FILE` stores the name and a zero byte too.
-    let with_name = name.strip_suffix(".gz").and_then(|inner| u64::try_from(inner.len() + 21).ok());
-    with_name == Some(size) || NOTHING.iter().any(|(ending, sizes)| name.ends_with(ending) && sizes.contains(&size))
+    let with_name = name
+        .strip_suffix(".gz")
+        .and_then(|inner| u64::try_from(inner.len() + 21).ok());
+    with_name == Some(size)
+        || NOTHING
+            .iter()
+            .any(|(ending, sizes)| name.ends_with(ending) && sizes.contains(&size))
 }
 
 #[cfg(test)]
@@ -132,12 +155,25 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let script = ": | gzip > a.sql.gz; : > shop.sql; gzip shop.sql; tar czf b.tgz /missing; tar czf c.tar.gz -T /dev/null; \
                       echo | gzip > one.sql.gz; echo > one; tar czf one.tgz one; rm one";
-        std::process::Command::new("sh").args(["-c", script]).current_dir(&folder).output().unwrap();
-        let files: Vec<_> = folder.path().read_dir().unwrap().map(Result::unwrap).collect();
+        std::process::Command::new("sh")
+            .args(["-c", script])
+            .current_dir(&folder)
+            .output()
+            .unwrap();
+        let files: Vec<_> = folder
+            .path()
+            .read_dir()
+            .unwrap()
+            .map(Result::unwrap)
+            .collect();
         assert_eq!(files.len(), 6);
         for file in files {
             let name = file.file_name().into_string().unwrap();
-            assert_eq!(holds_nothing(&name, file.metadata().unwrap().len()), !name.starts_with("one"), "{name}");
+            assert_eq!(
+                holds_nothing(&name, file.metadata().unwrap().len()),
+                !name.starts_with("one"),
+                "{name}"
+            );
         }
         assert!(!holds_nothing("a.sql", 20));
     }

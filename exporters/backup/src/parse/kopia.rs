@@ -1,5 +1,5 @@
-//! The snapshot sources of a kopia server (`GET /api/v1/control/sources`; kopia's `internal/serverapi` and
-//! `internal/server/source_manager.go`, checked with 0.23).
+//! The snapshot sources of a kopia server (`GET /api/v1/control/sources`; kopia's
+//! `internal/serverapi` and `internal/server/source_manager.go`, checked with 0.23).
 
 use gjallarhorn_service::FailureKind;
 use jiff::tz::TimeZone;
@@ -17,7 +17,8 @@ mod tests;
 use snapshot::Snapshot;
 pub use status::{Repository, Status};
 
-/// A running snapshot writes a checkpoint every 45 minutes, and a server looks for those of other processes every four hours.
+/// A running snapshot writes a checkpoint every 45 minutes, and a server looks for those of other
+/// processes every four hours.
 const RUNNING: SignedDuration = SignedDuration::from_hours(5);
 
 /// What the server answers.
@@ -63,7 +64,8 @@ struct TimeOfDay {
 }
 
 impl Sources {
-    /// One item for each source, `user@host:path`, long after the answer. `zone` is that of the server's clock.
+    /// One item for each source, `user@host:path`, long after the answer. `zone` is that of the
+    /// server's clock.
     #[must_use]
     pub fn reading(&self, zone: &TimeZone) -> Reading {
         self.reading_at(zone, Timestamp::MAX, &Storage::Unknown)
@@ -74,17 +76,32 @@ impl Sources {
     pub fn reading_at(&self, zone: &TimeZone, now: Timestamp, storage: &Storage) -> Reading {
         let mut reading = Reading::default();
         for source in &self.sources {
-            let Name { host, user_name, path } = &source.source;
+            let Name {
+                host,
+                user_name,
+                path,
+            } = &source.source;
             let name = format!("{user_name}@{host}:{path}");
             let schedule = source.schedule.schedule(zone).unwrap_or_else(|error| {
-                reading.leave_out(FailureKind::Malformed, format!("the schedule of {name}: {error}"));
+                reading.leave_out(
+                    FailureKind::Malformed,
+                    format!("the schedule of {name}: {error}"),
+                );
                 None
             });
             if source.status == "FAILED" {
-                let why = format!("the server cannot read the policy or the snapshots of {name}; see its log");
+                let why = format!(
+                    "the server cannot read the policy or the snapshots of {name}; see its log"
+                );
                 reading.leave_out(FailureKind::Refused, why);
             }
-            reading.items.insert(name, Item { schedule, ..source.item(now, storage) });
+            reading.items.insert(
+                name,
+                Item {
+                    schedule,
+                    ..source.item(now, storage)
+                },
+            );
         }
         if self.sources.iter().any(|source| source.schedule.manual) {
             reading.notes.push(
@@ -98,17 +115,32 @@ impl Sources {
 }
 
 impl Source {
-    /// The server names only the newest snapshot, also if that is the checkpoint of one that is still running.
+    /// The server names only the newest snapshot, also if that is the checkpoint of one that is
+    /// still running.
     fn item(&self, now: Timestamp, storage: &Storage) -> Item {
-        let item = Item { paused: self.status == "PAUSED", is_excerpt: true, ..Item::default() };
+        let item = Item {
+            paused: self.status == "PAUSED",
+            is_excerpt: true,
+            ..Item::default()
+        };
         let Some(last) = &self.last_snapshot else {
             // The server has not looked yet.
-            return Item { is_runs: ["FAILED", "UNKNOWN"].contains(&self.status.as_str()), ..item };
+            return Item {
+                is_runs: ["FAILED", "UNKNOWN"].contains(&self.status.as_str()),
+                ..item
+            };
         };
-        if last.is_checkpoint() && (self.status == "UPLOADING" || now.duration_since(last.end_time) < RUNNING) {
+        if last.is_checkpoint()
+            && (self.status == "UPLOADING" || now.duration_since(last.end_time) < RUNNING)
+        {
             // The last complete one is hidden behind it, and still counts.
-            let running_since = (now.duration_since(last.end_time) < RUNNING).then_some(last.start_time);
-            return Item { running_since, is_runs: true, ..item };
+            let running_since =
+                (now.duration_since(last.end_time) < RUNNING).then_some(last.start_time);
+            return Item {
+                running_since,
+                is_runs: true,
+                ..item
+            };
         }
         let backup = last.backup();
         // `--stdin-file` makes a folder with one file, under any path.
@@ -120,7 +152,12 @@ impl Source {
             is_current: true,
             storage: storage.clone(),
         });
-        Item { backups: vec![backup], problem: last.problem(), contents: content.into_iter().collect(), ..item }
+        Item {
+            backups: vec![backup],
+            problem: last.problem(),
+            contents: content.into_iter().collect(),
+            ..item
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Patterns for names: `*`, `?`, `[a-z]` and `{one,other}` as in a shell, with the letters of strftime(3) between them.
+//! Patterns for names: `*`, `?`, `[a-z]` and `{one,other}` as in a shell, with the letters of
+//! strftime(3) between them.
 
 use gjallarhorn_text::wildcard::{Piece, fields};
 use jiff::fmt::strtime::BrokenDownTime;
@@ -13,17 +14,24 @@ const MOST_ALTERNATIVES: usize = 64;
 pub struct NamePattern(Vec<Vec<Piece>>);
 
 impl NamePattern {
-    /// Reads a pattern. A bracket or a brace that is not closed stands for itself, and so does `%` unless it `has_dates`.
+    /// Reads a pattern. A bracket or a brace that is not closed stands for itself, and so does `%`
+    /// unless it `has_dates`.
     #[must_use]
     pub fn new(text: &str, has_dates: bool) -> NamePattern {
-        NamePattern(alternatives(text).iter().map(|text| pieces(text, has_dates)).collect())
+        NamePattern(
+            alternatives(text)
+                .iter()
+                .map(|text| pieces(text, has_dates))
+                .collect(),
+        )
     }
 
     /// The parts of a date in a name; `None` if it does not match.
     #[must_use]
     pub fn read(&self, name: &str) -> Option<BrokenDownTime> {
         self.0.iter().find_map(|pieces| {
-            let (formats, texts): (Vec<&str>, Vec<&str>) = fields(pieces, name, date_length)?.into_iter().unzip();
+            let (formats, texts): (Vec<&str>, Vec<&str>) =
+                fields(pieces, name, date_length)?.into_iter().unzip();
             BrokenDownTime::parse(formats.join("|"), texts.join("|")).ok()
         })
     }
@@ -32,11 +40,19 @@ impl NamePattern {
 fn alternatives(text: &str) -> Vec<String> {
     let mut all = vec![String::new()];
     let mut rest = text;
-    while let Some((before, (inside, after))) =
-        rest.split_once('{').and_then(|(before, after)| Some((before, after.split_once('}')?)))
+    while let Some((before, (inside, after))) = rest
+        .split_once('{')
+        .and_then(|(before, after)| Some((before, after.split_once('}')?)))
         && all.len() * inside.split(',').count() <= MOST_ALTERNATIVES
     {
-        all = all.iter().flat_map(|start| inside.split(',').map(move |one| [start, before, one].concat())).collect();
+        all = all
+            .iter()
+            .flat_map(|start| {
+                inside
+                    .split(',')
+                    .map(move |one| [start, before, one].concat())
+            })
+            .collect();
         rest = after;
     }
     all.into_iter().map(|start| start + rest).collect()
@@ -51,8 +67,17 @@ fn pieces(mut text: &str, has_dates: bool) -> Vec<Piece> {
             ('?', _) => (Piece::OneOf(true, Vec::new()), after),
             ('[', Some((set, rest))) if !set.is_empty() => (one_of(set), rest),
             _ => {
-                let (run, rest) = text.split_at(first.len_utf8() + after.find(['*', '?', '[']).unwrap_or(after.len()));
-                (if has_dates && run.contains('%') { Piece::Field(run.into()) } else { Piece::Text(run.into()) }, rest)
+                let (run, rest) = text.split_at(
+                    first.len_utf8() + after.find(['*', '?', '[']).unwrap_or(after.len()),
+                );
+                (
+                    if has_dates && run.contains('%') {
+                        Piece::Field(run.into())
+                    } else {
+                        Piece::Text(run.into())
+                    },
+                    rest,
+                )
             }
         };
         pieces.push(piece);
@@ -76,7 +101,9 @@ fn one_of(set: &str) -> Piece {
 fn date_length(format: &str, text: &str) -> Option<usize> {
     let (date, length) = BrokenDownTime::parse_prefix(format, text).ok()?;
     // `%Y` would take the `-` of `shop-2026` for a sign, and the `1` of `db1` for a year.
-    date.year().is_none_or(|year| (1970..2200).contains(&year)).then_some(length)
+    date.year()
+        .is_none_or(|year| (1970..2200).contains(&year))
+        .then_some(length)
 }
 
 #[cfg(test)]
@@ -89,15 +116,26 @@ mod tests {
     #[test]
     fn a_pattern_matches_as_in_a_shell() {
         for (pattern, yes, no) in [
-            ("db-*.sql.gz", "db-.sql.gz db-1.sql.gz.sql.gz", "db-1.sql.gz.tmp xdb-1.sql.gz"),
+            (
+                "db-*.sql.gz",
+                "db-.sql.gz db-1.sql.gz.sql.gz",
+                "db-1.sql.gz.tmp xdb-1.sql.gz",
+            ),
             ("db-??", "db-01 db-äö", "db-1 db-123"),
             ("[a-cx]*[!0-9]", "a1b x-", "d1b a1"),
             ("*.{sql,tar}.gz", "a.sql.gz a.tar.gz", "a.zip.gz"),
             ("a[b{*", "a[b{c", "ab"),
-            ("*-%F.sql", "shop-2026-12-18.sql a-1-2026-12-18.sql", "shop-2026-13-18.sql shop.sql"),
+            (
+                "*-%F.sql",
+                "shop-2026-12-18.sql a-1-2026-12-18.sql",
+                "shop-2026-13-18.sql shop.sql",
+            ),
         ] {
             let matches = |name: &str| NamePattern::new(pattern, true).read(name).is_some();
-            assert!(yes.split(' ').all(matches) && !no.split(' ').any(matches), "{pattern}");
+            assert!(
+                yes.split(' ').all(matches) && !no.split(' ').any(matches),
+                "{pattern}"
+            );
         }
         assert!(NamePattern::new("100%*", false).read("100%d").is_some());
     }

@@ -1,5 +1,6 @@
-//! The address of a ping, as healthchecks.io has it: `/ping/KEY/SLUG`, and after it `/start`, `/fail`, `/log` or an exit code.
-//! Source: healthchecks, templates/docs/http_api.md, "Pinging API".
+//! The address of a ping, as healthchecks.io has it: `/ping/KEY/SLUG`, and after it `/start`,
+//! `/fail`, `/log` or an exit code. Source: healthchecks, templates/docs/http_api.md, "Pinging
+//! API".
 
 /// A ping whose key nobody has checked yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,9 +37,17 @@ impl<'a> Ping<'a> {
         let mut parts = path.strip_prefix("/ping/")?.splitn(3, '/');
         let (key, slug) = (parts.next()?, parts.next()?);
         let signal = parts.next().map_or(Some(Signal::Success), Signal::parse);
-        let run_id = query.unwrap_or_default().split('&').find_map(|pair| pair.strip_prefix("rid="));
+        let run_id = query
+            .unwrap_or_default()
+            .split('&')
+            .find_map(|pair| pair.strip_prefix("rid="));
         let run_id = run_id.map_or(Some(""), |id| is_uuid(id).then_some(id));
-        Some(Ping { key, slug, signal, run_id })
+        Some(Ping {
+            key,
+            slug,
+            signal,
+            run_id,
+        })
     }
 }
 
@@ -48,7 +57,9 @@ impl Signal {
             "start" => Some(Signal::Start),
             "fail" => Some(Signal::Fail),
             "log" => Some(Signal::Log),
-            code if code.bytes().all(|byte| byte.is_ascii_digit()) => code.parse().ok().map(Signal::ExitCode),
+            code if code.bytes().all(|byte| byte.is_ascii_digit()) => {
+                code.parse().ok().map(Signal::ExitCode)
+            }
             _ => None,
         }
     }
@@ -86,11 +97,23 @@ mod tests {
         ] {
             assert_eq!(
                 Ping::parse(path, None),
-                Some(Ping { key: "key", slug: "photos", signal, run_id: Some("") }),
+                Some(Ping {
+                    key: "key",
+                    slug: "photos",
+                    signal,
+                    run_id: Some("")
+                }),
                 "{path}"
             );
         }
-        for path in ["/ping", "/ping/", "/ping/key", "/pings/key/photos", "/metrics", ""] {
+        for path in [
+            "/ping",
+            "/ping/",
+            "/ping/key",
+            "/pings/key/photos",
+            "/metrics",
+            "",
+        ] {
             assert_eq!(Ping::parse(path, None), None, "{path}");
         }
     }
@@ -100,10 +123,16 @@ mod tests {
         let id = |query| Ping::parse("/ping/key/photos", query).unwrap().run_id;
         assert_eq!(id(None), Some(""));
         assert_eq!(id(Some("create=1")), Some(""));
-        assert_eq!(id(Some("create=1&rid=123e4567-e89b-12d3-a456-426614174000")), Some(ID));
-        for wrong in
-            ["rid=", "rid=1", "rid=123e4567-e89b-12d3-a456-42661417400\n", "rid=123e4567ae89b-12d3-a456-426614174000"]
-        {
+        assert_eq!(
+            id(Some("create=1&rid=123e4567-e89b-12d3-a456-426614174000")),
+            Some(ID)
+        );
+        for wrong in [
+            "rid=",
+            "rid=1",
+            "rid=123e4567-e89b-12d3-a456-42661417400\n",
+            "rid=123e4567ae89b-12d3-a456-426614174000",
+        ] {
             assert_eq!(id(Some(wrong)), None, "{wrong}");
         }
     }

@@ -1,5 +1,6 @@
-//! The record of one run of a job: lines of `key: value`. The first lines are written when the run starts, the others are
-//! appended when it ends. A line without its end, as a power cut leaves it, does not count.
+//! The record of one run of a job: lines of `key: value`. The first lines are written when the run
+//! starts, the others are appended when it ends. A line without its end, as a power cut leaves it,
+//! does not count.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -63,8 +64,16 @@ impl Run {
     pub fn parse(text: &str) -> Option<Run> {
         let complete = text.rfind('\n').map_or("", |end| &text[..end]);
         let pairs = complete.lines().filter_map(|line| line.split_once(": "));
-        let value = |wanted: &str| pairs.clone().find(|(key, _)| *key == wanted).map(|(_, value)| value);
-        let (event, program) = (Event::of_word(value("event")?)?, value("program").unwrap_or_default());
+        let value = |wanted: &str| {
+            pairs
+                .clone()
+                .find(|(key, _)| *key == wanted)
+                .map(|(_, value)| value)
+        };
+        let (event, program) = (
+            Event::of_word(value("event")?)?,
+            value("program").unwrap_or_default(),
+        );
         Some(Run {
             event,
             started: value("started").and_then(time),
@@ -86,13 +95,21 @@ impl Run {
         }
         if !self.program.is_empty() {
             // A line of its own must not come out of a name.
-            let _ = writeln!(text, "program: {}", self.program.replace(char::is_control, "?"));
+            let _ = writeln!(
+                text,
+                "program: {}",
+                self.program.replace(char::is_control, "?")
+            );
         }
         let reporter = match &self.reporter {
             Reporter::Wrapper => "run".to_owned(),
             Reporter::Pings(id) => format!("ping {id}"),
         };
-        let _ = writeln!(text, "event: {}\nreported-by: {reporter}", self.event.word());
+        let _ = writeln!(
+            text,
+            "event: {}\nreported-by: {reporter}",
+            self.event.word()
+        );
         text
     }
 
@@ -102,7 +119,11 @@ impl Run {
         let Some(end) = self.end else {
             return Some("it was killed, or the machine went down while it ran".to_owned());
         };
-        let program = if self.program.is_empty() { "the job" } else { &self.program };
+        let program = if self.program.is_empty() {
+            "the job"
+        } else {
+            &self.program
+        };
         match end.exit_code {
             _ if end.outcome == Outcome::Ok => None,
             Some(1) if program == "tar" && end.outcome == Outcome::Failed => Some(match self.event {
@@ -128,7 +149,8 @@ impl End {
         matches!(self.outcome, Outcome::Ok | Outcome::Warning)
     }
 
-    /// A warning is checked again: earlier releases stored all those of borg as such, and `tar --compare` has 1 for files that differ.
+    /// A warning is checked again: earlier releases stored all those of borg as such, and
+    /// `tar --compare` has 1 for files that differ.
     fn judged(self, event: Event, program: &str) -> End {
         let outcome = match (self.outcome, self.exit_code, program) {
             (Outcome::Warning, _, "tar") if event == Event::Verify => Outcome::Failed,
@@ -143,7 +165,9 @@ impl End {
             // The last line that is written: with it, all others are there.
             outcome: Outcome::of_word(value("result")?)?,
             at: time(value("ended")?)?,
-            took: value("seconds").and_then(|seconds| seconds.parse().ok()).map(Duration::from_secs),
+            took: value("seconds")
+                .and_then(|seconds| seconds.parse().ok())
+                .map(Duration::from_secs),
             exit_code: value("exit-code").and_then(|code| code.parse().ok()),
         })
     }
@@ -200,8 +224,19 @@ mod tests {
         let expected = "started: 2026-12-18T02:30:00Z\nprogram: rsync\nevent: backup\nreported-by: run\n\
                         ended: 1970-01-01T00:00:00Z\nseconds: 672\nexit-code: 24\nresult: warning\n";
         assert_eq!(text, expected);
-        assert_eq!(Run::parse(&text), Some(Run { end: Some(END), ..run() }));
-        let pinged = Run { started: None, program: String::new(), reporter: Reporter::Pings(String::new()), ..run() };
+        assert_eq!(
+            Run::parse(&text),
+            Some(Run {
+                end: Some(END),
+                ..run()
+            })
+        );
+        let pinged = Run {
+            started: None,
+            program: String::new(),
+            reporter: Reporter::Pings(String::new()),
+            ..run()
+        };
         assert_eq!(Run::parse(&pinged.first_lines()), Some(pinged));
     }
 
@@ -219,7 +254,11 @@ mod tests {
                 "started: 2026-12-18T02:30:00Z\nprogram: {program}\nevent: {event}\nreported-by: run\n\
                  ended: 2026-12-18T02:31:00Z\nseconds: 60\nexit-code: {code}\nresult: warning\n"
             );
-            assert_eq!(Run::parse(&text).unwrap().end.unwrap().outcome, expected, "{text}");
+            assert_eq!(
+                Run::parse(&text).unwrap().end.unwrap().outcome,
+                expected,
+                "{text}"
+            );
         }
     }
 
@@ -230,19 +269,45 @@ mod tests {
         let begun = run().first_lines().len();
         for length in 0..text.len() {
             let expected = (length >= begun).then(run);
-            assert_eq!(Run::parse(&text[..length]), expected, "{:?}", &text[..length]);
+            assert_eq!(
+                Run::parse(&text[..length]),
+                expected,
+                "{:?}",
+                &text[..length]
+            );
         }
     }
 
     #[test]
     fn a_problem_names_the_program_and_its_exit_code() {
-        let ended = |end: End| Run { end: Some(end), ..run() }.problem();
-        assert_eq!(ended(END).as_deref(), Some("rsync ended with exit code 24: files vanished while they were read"));
+        let ended = |end: End| {
+            Run {
+                end: Some(end),
+                ..run()
+            }
+            .problem()
+        };
         assert_eq!(
-            ended(End { exit_code: None, outcome: Outcome::Failed, ..END }).as_deref(),
+            ended(END).as_deref(),
+            Some("rsync ended with exit code 24: files vanished while they were read")
+        );
+        assert_eq!(
+            ended(End {
+                exit_code: None,
+                outcome: Outcome::Failed,
+                ..END
+            })
+            .as_deref(),
             Some("the job reported a failure")
         );
-        assert_eq!(ended(End { exit_code: Some(0), outcome: Outcome::Ok, ..END }), None);
+        assert_eq!(
+            ended(End {
+                exit_code: Some(0),
+                outcome: Outcome::Ok,
+                ..END
+            }),
+            None
+        );
         assert!(run().problem().unwrap().contains("killed"));
     }
 

@@ -1,7 +1,7 @@
 //! Responses of an S3 server: a page of `ListObjectsV2`, or an error.
 //!
-//! The form is that of the Amazon S3 API Reference (`API_ListObjectsV2`, `ErrorResponses`). Servers differ in the order of the
-//! elements, in white space between them and in what they leave out.
+//! The form is that of the Amazon S3 API Reference (`API_ListObjectsV2`, `ErrorResponses`). Servers
+//! differ in the order of the elements, in white space between them and in what they leave out.
 
 use quick_xml::Reader;
 use quick_xml::escape::unescape;
@@ -80,14 +80,21 @@ pub fn page(xml: &str) -> Result<Page, Malformed> {
     }
     // Some servers send a token with the last page too.
     page.next = page.next.filter(|token| is_truncated && !token.is_empty());
-    if is_truncated && page.next.is_none() { Err(Malformed::Token) } else { Ok(page) }
+    if is_truncated && page.next.is_none() {
+        Err(Malformed::Token)
+    } else {
+        Ok(page)
+    }
 }
 
-/// Parses an error response. What cannot be parsed stays empty: proxies send error pages of their own.
+/// Parses an error response. What cannot be parsed stays empty: proxies send error pages of their
+/// own.
 #[must_use]
 pub fn error_response(xml: &str) -> ErrorResponse {
     let mut error = ErrorResponse::default();
-    let Some(mut reader) = open(xml, "Error") else { return error };
+    let Some(mut reader) = open(xml, "Error") else {
+        return error;
+    };
     while let Ok(event) = reader.read_event() {
         match event {
             Event::Start(tag) => match tag.local_name().into_inner() {
@@ -116,7 +123,10 @@ fn open<'a>(xml: &'a str, root: &str) -> Option<Reader<&'a [u8]>> {
 
 /// The text of the element whose start tag was just read.
 fn text(reader: &mut Reader<&[u8]>, tag: &BytesStart<'_>) -> Result<String, Malformed> {
-    let text = reader.read_text(tag.name()).map_err(|_| Malformed::Xml)?.into_inner();
+    let text = reader
+        .read_text(tag.name())
+        .map_err(|_| Malformed::Xml)?
+        .into_inner();
     match unescape(&text) {
         Ok(plain) if !text.contains('<') => Ok(plain.into_owned()),
         _ => Err(Malformed::Xml),
@@ -144,32 +154,55 @@ mod tests {
 
     fn names(page: &Page) -> Vec<(&str, u64, String)> {
         let objects = page.objects.iter();
-        objects.map(|object| (object.name.as_str(), object.size, object.modified.unwrap().to_string())).collect()
+        objects
+            .map(|object| {
+                (
+                    object.name.as_str(),
+                    object.size,
+                    object.modified.unwrap().to_string(),
+                )
+            })
+            .collect()
     }
 
     fn list(inside: &str) -> Result<Page, Malformed> {
-        page(&format!("<?xml version=\"1.0\"?><ListBucketResult>{inside}</ListBucketResult>"))
+        page(&format!(
+            "<?xml version=\"1.0\"?><ListBucketResult>{inside}</ListBucketResult>"
+        ))
     }
 
     fn object(key: &str, size: &str, modified: &str) -> String {
-        format!("<Contents><Key>{key}</Key><Size>{size}</Size><LastModified>{modified}</LastModified></Contents>")
+        format!(
+            "<Contents><Key>{key}</Key><Size>{size}</Size><LastModified>{modified}</LastModified></Contents>"
+        )
     }
 
     #[test]
     fn pages_of_real_servers_are_read() {
         let page = super::page(VERSITYGW).unwrap();
         let time = "2026-11-24T06:11:25Z".to_owned();
-        assert_eq!(names(&page), [("daily/f1.txt", 6, time.clone()), ("daily/f2.txt", 6, time)]);
+        assert_eq!(
+            names(&page),
+            [("daily/f1.txt", 6, time.clone()), ("daily/f2.txt", 6, time)]
+        );
         assert_eq!(page.next.as_deref(), Some("daily/f2.txt"));
 
         let page = super::page(MINIO).unwrap();
-        assert_eq!(names(&page), [("daily/f1.txt", 6, "2026-11-24T07:05:56.45Z".to_owned())]);
+        assert_eq!(
+            names(&page),
+            [("daily/f1.txt", 6, "2026-11-24T07:05:56.45Z".to_owned())]
+        );
         assert_eq!(page.next, None);
     }
 
     #[test]
     fn a_key_may_hold_any_character() {
-        let page = list(&object("a &amp; b/&#x1;&#34;ü&lt;", "1", "2026-11-24T06:11:25Z")).unwrap();
+        let page = list(&object(
+            "a &amp; b/&#x1;&#34;ü&lt;",
+            "1",
+            "2026-11-24T06:11:25Z",
+        ))
+        .unwrap();
         assert_eq!(page.objects[0].name, "a & b/\u{1}\"ü<");
     }
 
@@ -185,8 +218,14 @@ mod tests {
             (list(&object("<Key>a</Key>", "1", time)), Malformed::Xml),
             (list(&object("&secret;", "1", time)), Malformed::Xml),
             (list(&object("a", "-1", time)), Malformed::Object("Size")),
-            (list(&object("a", "1", "yesterday")), Malformed::Object("LastModified")),
-            (list("<Contents><Size>1</Size></Contents>"), Malformed::Object("Key")),
+            (
+                list(&object("a", "1", "yesterday")),
+                Malformed::Object("LastModified"),
+            ),
+            (
+                list("<Contents><Size>1</Size></Contents>"),
+                Malformed::Object("Key"),
+            ),
             (list("<IsTruncated>true</IsTruncated>"), Malformed::Token),
         ] {
             assert_eq!(parsed.unwrap_err(), expected);
@@ -201,10 +240,22 @@ mod tests {
         let xml = "<Error><Code>AuthorizationHeaderMalformed</Code><Message>x</Message><Region>eu-1</Region></Error>";
         assert_eq!(
             error_response(xml),
-            ErrorResponse { code: "AuthorizationHeaderMalformed".into(), region: Some("eu-1".into()) }
+            ErrorResponse {
+                code: "AuthorizationHeaderMalformed".into(),
+                region: Some("eu-1".into())
+            }
         );
-        for nothing in ["", "Bad gateway", "<Error><Code>two words\n</Code></Error>", "<Error><Code>cut"] {
-            assert_eq!(error_response(nothing), ErrorResponse::default(), "{nothing}");
+        for nothing in [
+            "",
+            "Bad gateway",
+            "<Error><Code>two words\n</Code></Error>",
+            "<Error><Code>cut",
+        ] {
+            assert_eq!(
+                error_response(nothing),
+                ErrorResponse::default(),
+                "{nothing}"
+            );
         }
     }
 }

@@ -32,19 +32,27 @@ const PACES: [(&str, Series); 7] = [
 ];
 
 /// How the names of other tools begin; `0` stands for any digit.
-const TOOLS: [(&str, &str); 3] =
-    [("zrepl_00000000_000000", "zrepl"), ("auto-0000-00-00", "auto"), ("0000-00-00-000000", "znapzend")];
+const TOOLS: [(&str, &str); 3] = [
+    ("zrepl_00000000_000000", "zrepl"),
+    ("auto-0000-00-00", "auto"),
+    ("0000-00-00-000000", "znapzend"),
+];
 
-/// A date has so many digits. Without one, a name such as `before-weekly-cleanup` was made up by a person.
+/// A date has so many digits. Without one, a name such as `before-weekly-cleanup` was made up by a
+/// person.
 const DATE_DIGITS: usize = 8;
 
 impl Series {
-    /// The snapshots that syncoid makes in order to send them. It keeps only the newest one for each copy.
+    /// The snapshots that syncoid makes in order to send them. It keeps only the newest one for
+    /// each copy.
     pub const SYNCOID: Series = Series::Tool("syncoid");
 
     /// The labels of all series that are made regularly.
     pub fn labels() -> impl Iterator<Item = &'static str> {
-        let known = PACES.iter().map(|(_, series)| series.label()).chain(TOOLS.iter().map(|(_, tool)| *tool));
+        let known = PACES
+            .iter()
+            .map(|(_, series)| series.label())
+            .chain(TOOLS.iter().map(|(_, tool)| *tool));
         known.chain([Series::SYNCOID.label(), Series::Chosen.label()])
     }
 
@@ -85,14 +93,22 @@ impl Series {
     }
 }
 
-/// Whether a snapshot was made in order to be sent: by syncoid, znapzend, or the replication of Proxmox.
+/// Whether a snapshot was made in order to be sent: by syncoid, znapzend, or the replication of
+/// Proxmox.
 #[must_use]
 pub fn is_for_sending(name: &str) -> bool {
-    matches!(Series::of(name), Series::Tool("syncoid" | "znapzend")) || name.starts_with("__replicate_")
+    matches!(Series::of(name), Series::Tool("syncoid" | "znapzend"))
+        || name.starts_with("__replicate_")
 }
 
 fn begins_like(name: &str, start: &str) -> bool {
-    let is_like = |(letter, like): (u8, u8)| if like == b'0' { letter.is_ascii_digit() } else { letter == like };
+    let is_like = |(letter, like): (u8, u8)| {
+        if like == b'0' {
+            letter.is_ascii_digit()
+        } else {
+            letter == like
+        }
+    };
     name.len() >= start.len() && name.bytes().zip(start.bytes()).all(is_like)
 }
 
@@ -146,7 +162,11 @@ mod tests {
             "1797595200",
             "",
         ] {
-            assert_eq!(Series::of(name).schedule(), Some(Schedule::Unscheduled), "{name}");
+            assert_eq!(
+                Series::of(name).schedule(),
+                Some(Schedule::Unscheduled),
+                "{name}"
+            );
         }
     }
 

@@ -1,4 +1,5 @@
-//! Programs that only start another one and end with its exit code. The options are those of their manuals.
+//! Programs that only start another one and end with its exit code. The options are those of their
+//! manuals.
 
 use std::path::Path;
 
@@ -40,32 +41,84 @@ const PLAIN: Wrapper = Wrapper {
     is_elsewhere: false,
     failure: OwnFailure::Never,
 };
-const CHECKS: Wrapper = Wrapper { failure: OwnFailure::AtOnce, ..PLAIN };
-const ENTERS: Wrapper =
-    Wrapper { verbs: "exec", operands: 1, is_elsewhere: true, failure: OwnFailure::AnyTime, ..PLAIN };
+const CHECKS: Wrapper = Wrapper {
+    failure: OwnFailure::AtOnce,
+    ..PLAIN
+};
+const ENTERS: Wrapper = Wrapper {
+    verbs: "exec",
+    operands: 1,
+    is_elsewhere: true,
+    failure: OwnFailure::AnyTime,
+    ..PLAIN
+};
 const ENGINES: &str = "docker docker-compose nerdctl podman podman-compose";
 /// Most long options of a container engine have a value. These have none.
-const SWITCHES: &str =
-    "--detach --init --interactive --no-TTY --no-deps --no-tty --privileged --quiet --read-only --rm --tty";
+const SWITCHES: &str = "--detach --init --interactive --no-TTY --no-deps --no-tty --privileged --quiet --read-only --rm --tty";
 
 const WRAPPERS: &[Wrapper] = &[
-    Wrapper { names: "eatmydata nocache nohup setsid", ..PLAIN },
-    Wrapper { names: "nice", valued: "-n --adjustment", ..PLAIN },
-    Wrapper { names: "ionice", valued: "-c -n --class --classdata", ..PLAIN },
-    Wrapper { names: "chrt taskset", operands: 1, ..PLAIN },
-    Wrapper { names: "timeout", valued: "-k -s --kill-after --signal", operands: 1, ..PLAIN },
-    Wrapper { names: "env", valued: "-u -C --unset --chdir", shell: "-S --split-string", ..PLAIN },
-    Wrapper { names: "stdbuf", valued: "-i -o -e", ..PLAIN },
-    Wrapper { names: "time", valued: "-f -o --format --output", ..PLAIN },
-    Wrapper { names: "trickle", valued: "-d -u -w -t -l", ..PLAIN },
+    Wrapper {
+        names: "eatmydata nocache nohup setsid",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "nice",
+        valued: "-n --adjustment",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "ionice",
+        valued: "-c -n --class --classdata",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "chrt taskset",
+        operands: 1,
+        ..PLAIN
+    },
+    Wrapper {
+        names: "timeout",
+        valued: "-k -s --kill-after --signal",
+        operands: 1,
+        ..PLAIN
+    },
+    Wrapper {
+        names: "env",
+        valued: "-u -C --unset --chdir",
+        shell: "-S --split-string",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "stdbuf",
+        valued: "-i -o -e",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "time",
+        valued: "-f -o --format --output",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "trickle",
+        valued: "-d -u -w -t -l",
+        ..PLAIN
+    },
     Wrapper {
         names: "gjallarhorn-exporter",
         verbs: "run",
         valued: "--target --event --exit-code-of --config --state-dir --root",
         ..PLAIN
     },
-    Wrapper { names: "ash bash dash ksh sh zsh", valued: "-o -O +o", shell: "-c", ..PLAIN },
-    Wrapper { names: "chronic cronic run-one", ..CHECKS },
+    Wrapper {
+        names: "ash bash dash ksh sh zsh",
+        valued: "-o -O +o",
+        shell: "-c",
+        ..PLAIN
+    },
+    Wrapper {
+        names: "chronic cronic run-one",
+        ..CHECKS
+    },
     Wrapper {
         names: "flock",
         valued: "-w -E --wait --timeout --conflict-exit-code",
@@ -73,7 +126,11 @@ const WRAPPERS: &[Wrapper] = &[
         shell: "-c --command",
         ..CHECKS
     },
-    Wrapper { names: "doas sudo", valued: "-u -g -C -D -p -R -T -U --user --group --chdir", ..CHECKS },
+    Wrapper {
+        names: "doas sudo",
+        valued: "-u -g -C -D -p -R -T -U --user --group --chdir",
+        ..CHECKS
+    },
     Wrapper {
         names: "runuser su",
         valued: "-u -g -G -s -w --user --group --shell",
@@ -81,10 +138,26 @@ const WRAPPERS: &[Wrapper] = &[
         shell: "-c --command --session-command",
         ..CHECKS
     },
-    Wrapper { names: "setpriv", valued: "--reuid --regid --groups --inh-caps --ambient-caps --bounding-set", ..CHECKS },
-    Wrapper { names: "sshpass", valued: "-p -f -d -P", ..CHECKS },
-    Wrapper { names: "systemd-cat", valued: "-t -p --identifier --priority", ..CHECKS },
-    Wrapper { names: "systemd-inhibit", valued: "--what --who --why --mode", ..CHECKS },
+    Wrapper {
+        names: "setpriv",
+        valued: "--reuid --regid --groups --inh-caps --ambient-caps --bounding-set",
+        ..CHECKS
+    },
+    Wrapper {
+        names: "sshpass",
+        valued: "-p -f -d -P",
+        ..CHECKS
+    },
+    Wrapper {
+        names: "systemd-cat",
+        valued: "-t -p --identifier --priority",
+        ..CHECKS
+    },
+    Wrapper {
+        names: "systemd-inhibit",
+        valued: "--what --who --why --mode",
+        ..CHECKS
+    },
     Wrapper {
         names: "systemd-run",
         valued: "-u -p -E --unit --property --setenv --uid --gid --nice --slice",
@@ -103,13 +176,22 @@ const WRAPPERS: &[Wrapper] = &[
         is_elsewhere: true,
         ..PLAIN
     },
-    Wrapper { names: ENGINES, verbs: "exec run", valued: "-e -h -l -m -p -u -v -w", ..ENTERS },
+    Wrapper {
+        names: ENGINES,
+        verbs: "exec run",
+        valued: "-e -h -l -m -p -u -v -w",
+        ..ENTERS
+    },
     Wrapper {
         names: "k0s k3s kubectl microk8s microk8s.kubectl oc",
         valued: "-c -n --container --context --kubeconfig --namespace",
         ..ENTERS
     },
-    Wrapper { names: "incus lxc pct", valued: "--cwd --env --group --project --user", ..ENTERS },
+    Wrapper {
+        names: "incus lxc pct",
+        valued: "--cwd --env --group --project --user",
+        ..ENTERS
+    },
 ];
 
 /// What a wrapper starts.
@@ -143,15 +225,23 @@ fn has(list: &str, word: &str) -> bool {
 /// Whether a program is a wrapper, at least with some arguments.
 #[must_use]
 pub fn is_wrapper(program: &str) -> bool {
-    WRAPPERS.iter().any(|wrapper| has(wrapper.names, name(program)))
+    WRAPPERS
+        .iter()
+        .any(|wrapper| has(wrapper.names, name(program)))
 }
 
 /// What a command starts; `None` if its program is no wrapper.
 #[must_use]
 pub fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
     let program = name(words.first()?);
-    let wrapper = WRAPPERS.iter().find(|wrapper| has(wrapper.names, program))?;
-    let verb = if wrapper.verbs.is_empty() { 0 } else { words.iter().position(|word| has(wrapper.verbs, word))? };
+    let wrapper = WRAPPERS
+        .iter()
+        .find(|wrapper| has(wrapper.names, program))?;
+    let verb = if wrapper.verbs.is_empty() {
+        0
+    } else {
+        words.iter().position(|word| has(wrapper.verbs, word))?
+    };
     let (mut place, mut operands, mut operand) = (verb + 1, wrapper.operands, None);
     let (mut failure, mut text, mut has_options) = (wrapper.failure, None, true);
     while let Some(word) = words.get(place).filter(|_| text.is_none()) {
@@ -163,7 +253,9 @@ pub fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
                 (_, "--") => has_options = false,
                 ("runuser", "-u" | "--user") => operands = 0,
                 ("flock", "-w" | "--wait" | "--timeout") => failure = OwnFailure::AnyTime,
-                _ if has(wrapper.shell, &option) => text = attached.or(words.get(place).map(String::as_str)),
+                _ if has(wrapper.shell, &option) => {
+                    text = attached.or(words.get(place).map(String::as_str))
+                }
                 _ => {}
             }
         } else if operands > 0 {
@@ -182,29 +274,53 @@ pub fn wrapped(words: &[String]) -> Option<Wrapped<'_>> {
         None if program == "ssh" => Command::Text(rest.join(" ")),
         None => Command::Words(rest),
     };
-    if program == "flock" && arguments.iter().any(|word| word.starts_with("-E") || word.starts_with("--conflict")) {
+    if program == "flock"
+        && arguments
+            .iter()
+            .any(|word| word.starts_with("-E") || word.starts_with("--conflict"))
+    {
         failure = OwnFailure::AtOnce;
     }
-    let image = operand.filter(|_| words[verb] == "run").and_then(|image| name(image).split([':', '@']).next());
-    Some(Wrapped { command, arguments, image, is_elsewhere: wrapper.is_elsewhere, failure })
+    let image = operand
+        .filter(|_| words[verb] == "run")
+        .and_then(|image| name(image).split([':', '@']).next());
+    Some(Wrapped {
+        command,
+        arguments,
+        image,
+        is_elsewhere: wrapper.is_elsewhere,
+        failure,
+    })
 }
 
 impl Wrapper {
     fn has_value(&self, option: &str) -> bool {
-        let is_of_engine =
-            self.names == ENGINES && option.len() > 2 && option.starts_with("--") && !has(SWITCHES, option);
+        let is_of_engine = self.names == ENGINES
+            && option.len() > 2
+            && option.starts_with("--")
+            && !has(SWITCHES, option);
         is_of_engine || has(self.valued, option) || has(self.shell, option)
     }
 
-    /// The option in a word, and its value if that is in the word too. Of `-iu` it is the one with a value.
+    /// The option in a word, and its value if that is in the word too. Of `-iu` it is the one with
+    /// a value.
     fn option<'w>(&self, word: &'w str) -> (String, Option<&'w str>) {
-        let (whole, value) = word.split_once('=').map_or((word, None), |(whole, value)| (whole, Some(value)));
+        let (whole, value) = word
+            .split_once('=')
+            .map_or((word, None), |(whole, value)| (whole, Some(value)));
         // Go takes one dash or two.
-        if let Some(whole) = whole.strip_prefix('-').filter(|whole| whole.len() > 2 && has(self.valued, whole)) {
+        if let Some(whole) = whole
+            .strip_prefix('-')
+            .filter(|whole| whole.len() > 2 && has(self.valued, whole))
+        {
             return (whole.to_owned(), value);
         }
-        let letters = word.char_indices().skip(1).filter(|_| !whole.starts_with("--") && !self.has_value(whole));
-        let short = letters.map(|(place, letter)| (format!("-{letter}"), &word[place + letter.len_utf8()..]));
+        let letters = word
+            .char_indices()
+            .skip(1)
+            .filter(|_| !whole.starts_with("--") && !self.has_value(whole));
+        let short = letters
+            .map(|(place, letter)| (format!("-{letter}"), &word[place + letter.len_utf8()..]));
         match short.into_iter().find(|(option, _)| self.has_value(option)) {
             // A shell takes `-ce` like `-ec`.
             Some((option, rest)) if has(self.shell, &option) && rest.len() < 3 => (option, None),
@@ -217,7 +333,10 @@ impl Wrapper {
 /// The file name of a program.
 #[must_use]
 pub fn name(word: &str) -> &str {
-    Path::new(word).file_name().and_then(|name| name.to_str()).unwrap_or(word)
+    Path::new(word)
+        .file_name()
+        .and_then(|name| name.to_str())
+        .unwrap_or(word)
 }
 
 #[cfg(test)]

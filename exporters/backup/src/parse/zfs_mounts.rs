@@ -3,24 +3,34 @@
 use gjallarhorn_host::mounts::{self, Mount};
 use gjallarhorn_host::octal::unescape;
 
-/// Each dataset that is mounted as a whole, with its mount point, in the order of mounting. Snapshots, and folders that are mounted
-/// a second time, are left out.
+/// Each dataset that is mounted as a whole, with its mount point, in the order of mounting.
+/// Snapshots, and folders that are mounted a second time, are left out.
 pub fn mounted(mountinfo: &[u8]) -> impl Iterator<Item = (String, String)> {
-    let is_whole = |mount: &Mount| mount.kind == "zfs" && mount.root == "/" && !mount.source.contains('@');
-    mounts::parse(mountinfo).into_iter().filter(is_whole).map(|mount| (mount.source, mount.point))
+    let is_whole =
+        |mount: &Mount| mount.kind == "zfs" && mount.root == "/" && !mount.source.contains('@');
+    mounts::parse(mountinfo)
+        .into_iter()
+        .filter(is_whole)
+        .map(|mount| (mount.source, mount.point))
 }
 
 /// The datasets in `/etc/fstab`, with their mount points.
 pub fn in_fstab(fstab: &[u8]) -> impl Iterator<Item = (String, String)> {
     lines(fstab).filter_map(|fields| match fields[..] {
-        [dataset, point, b"zfs", ..] if !dataset.starts_with(b"#") => Some((unescape(dataset), unescape(point))),
+        [dataset, point, b"zfs", ..] if !dataset.starts_with(b"#") => {
+            Some((unescape(dataset), unescape(point)))
+        }
         _ => None,
     })
 }
 
 fn lines(text: &[u8]) -> impl Iterator<Item = Vec<&[u8]>> {
     let lines = text.split(|byte| *byte == b'\n');
-    lines.map(|line| line.split(u8::is_ascii_whitespace).filter(|field| !field.is_empty()).collect())
+    lines.map(|line| {
+        line.split(u8::is_ascii_whitespace)
+            .filter(|field| !field.is_empty())
+            .collect()
+    })
 }
 
 #[cfg(test)]
@@ -38,9 +48,15 @@ mod tests {
             39 26 8:2 / /boot rw - ext4 /dev/sda2 rw\n\
             40 26 0:34 / /cut rw - zfs";
         let expected = [("tank", "/tank"), ("tank/my photos", "/srv/my photos")];
-        assert_eq!(Vec::from_iter(mounted(text)), expected.map(|(name, point)| (name.into(), point.into())));
+        assert_eq!(
+            Vec::from_iter(mounted(text)),
+            expected.map(|(name, point)| (name.into(), point.into()))
+        );
         let fstab = b"#tank/old /old zfs\ntank/home\t/home  zfs defaults 0 0\n/dev/sda2 /boot ext4 defaults\n";
-        assert_eq!(Vec::from_iter(in_fstab(fstab)), [("tank/home".into(), "/home".into())]);
+        assert_eq!(
+            Vec::from_iter(in_fstab(fstab)),
+            [("tank/home".into(), "/home".into())]
+        );
     }
 
     proptest::proptest! {

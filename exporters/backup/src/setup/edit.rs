@@ -15,9 +15,11 @@ fn lines(targets: &[NewTarget]) -> String {
     targets.iter().map(|target| target.yaml.as_str()).collect()
 }
 
-/// The text of the file with further targets; `None` if it would then mean anything else than it did, and these targets.
+/// The text of the file with further targets; `None` if it would then mean anything else than it
+/// did, and these targets.
 pub(super) fn with_targets(file: &ConfigFile<'_, Config>, new: &[NewTarget]) -> Option<String> {
-    with_marked_keys(file.text, &["backup", "targets"], &lines(new)).filter(|text| (file.section_in)(text).is_some())
+    with_marked_keys(file.text, &["backup", "targets"], &lines(new))
+        .filter(|text| (file.section_in)(text).is_some())
 }
 
 #[cfg(test)]
@@ -52,7 +54,15 @@ mod tests {
 
     fn with_photos(text: &str) -> Option<String> {
         let section = &section_in(text).unwrap_or_default();
-        with_targets(&ConfigFile { path: "".as_ref(), text, section, section_in: &section_in }, &photos())
+        with_targets(
+            &ConfigFile {
+                path: "".as_ref(),
+                text,
+                section,
+                section_in: &section_in,
+            },
+            &photos(),
+        )
     }
 
     fn names(text: &str) -> Vec<String> {
@@ -66,18 +76,27 @@ mod tests {
             ("backup:\n  interval: 1h\n", &["photos"]),
             ("# only a comment", &["photos"]),
             ("zfs: {interval: 1m}\n", &["photos"]),
-            ("backup:\n  interval: 1h\n  targets:   # mine\n    dumps:\n      runs: {}\n", &["dumps", "photos"]),
+            (
+                "backup:\n  interval: 1h\n  targets:   # mine\n    dumps:\n      runs: {}\n",
+                &["dumps", "photos"],
+            ),
             (
                 "backup:\n   targets:\n\n      # mine\n      dumps: {runs: {}}\nzfs:\n  interval: 1m\n",
                 &["dumps", "photos"],
             ),
-            ("backup:\r\n  targets:\r\n    dumps: {runs: {}}\r\n", &["dumps", "photos"]),
+            (
+                "backup:\r\n  targets:\r\n    dumps: {runs: {}}\r\n",
+                &["dumps", "photos"],
+            ),
         ] {
             let edited = with_photos(text).unwrap_or_else(|| panic!("{text:?} was not edited"));
             assert_eq!(names(&edited), expected, "{edited}");
             let (rest, removed) = without_additions(&edited).unwrap();
             assert_eq!(rest.trim_end(), text.trim_end(), "{edited}");
-            assert!(removed.contains("photos:") && !removed.contains("dumps"), "{removed}");
+            assert!(
+                removed.contains("photos:") && !removed.contains("dumps"),
+                "{removed}"
+            );
         }
     }
 

@@ -13,12 +13,26 @@ use crate::config::Config;
 pub(crate) fn needed(config: &Config, root: &Path) -> Vec<Right> {
     let groups = Groups::read(root);
     let mut rights = Vec::new();
-    let locations = config.targets.iter().map(|(name, target)| (name, target.source.location()));
-    for (target, folder) in locations.filter(|(_, location)| location.starts_with('/') && !location.contains('\n')) {
-        if ["/home", "/root"].iter().any(|home| Path::new(&folder).starts_with(home)) {
-            rights.push(Right::new("ProtectHome=read-only", format!("the backup {target} is in {folder}")));
+    let locations = config
+        .targets
+        .iter()
+        .map(|(name, target)| (name, target.source.location()));
+    for (target, folder) in
+        locations.filter(|(_, location)| location.starts_with('/') && !location.contains('\n'))
+    {
+        if ["/home", "/root"]
+            .iter()
+            .any(|home| Path::new(&folder).starts_with(home))
+        {
+            rights.push(Right::new(
+                "ProtectHome=read-only",
+                format!("the backup {target} is in {folder}"),
+            ));
         }
-        for group in closed_to_others(root, &folder).into_iter().filter_map(|id| groups.name(id)) {
+        for group in closed_to_others(root, &folder)
+            .into_iter()
+            .filter_map(|id| groups.name(id))
+        {
             let why = format!("this group may read {folder}, the backup {target}");
             rights.push(Right::new(format!("SupplementaryGroups={group}"), why));
         }
@@ -42,15 +56,20 @@ fn closed_to_others(root: &Path, path: &str) -> BTreeSet<u32> {
     on_the_way.filter_map(group).collect()
 }
 
-/// The group that has the `wanted` rights which others do not have. That of root would open far more than a backup.
+/// The group that has the `wanted` rights which others do not have. That of root would open far
+/// more than a backup.
 fn group_needed(mode: u32, group: u32, wanted: u32) -> Option<u32> {
     let has = |bits: u32| bits & wanted == wanted;
     (!has(mode) && has(mode >> 3) && group != 0).then_some(group)
 }
 
-/// How the service gets a secret that only root may read. Other errors name their command themselves.
+/// How the service gets a secret that only root may read. Other errors name their command
+/// themselves.
 pub(crate) fn hand_over(error: &str) -> Option<String> {
-    let file = error.split_once("read /").and_then(|(_, rest)| rest.split_once(": denied")).map(|(file, _)| file);
+    let file = error
+        .split_once("read /")
+        .and_then(|(_, rest)| rest.split_once(": denied"))
+        .map(|(file, _)| file);
     let file = file.filter(|_| !error.contains('`'))?;
     let name = file.rsplit('/').next().unwrap_or(file);
     Some(format!(
@@ -69,8 +88,14 @@ mod tests {
     #[test]
     fn a_secret_of_root_can_be_handed_over() {
         let advice = hand_over("error  read /root/restic.key: denied: Permission denied").unwrap();
-        assert!(advice.contains("LoadCredential=restic.key:/root/restic.key\n"), "{advice}");
-        assert_eq!(hand_over("read /srv/restic/config: denied: no; run `chgrp …`"), None);
+        assert!(
+            advice.contains("LoadCredential=restic.key:/root/restic.key\n"),
+            "{advice}"
+        );
+        assert_eq!(
+            hand_over("read /srv/restic/config: denied: no; run `chgrp …`"),
+            None
+        );
     }
 
     #[test]
@@ -83,7 +108,11 @@ mod tests {
             (0o40700, 34, 0o5, None),
             (0o40750, 0, 0o5, None),
         ] {
-            assert_eq!(group_needed(mode, group, wanted), needed, "{mode:o} {group} {wanted:o}");
+            assert_eq!(
+                group_needed(mode, group, wanted),
+                needed,
+                "{mode:o} {group} {wanted:o}"
+            );
         }
     }
 }

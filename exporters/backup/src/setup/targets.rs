@@ -1,4 +1,5 @@
-//! Proposes the backups of this host that are not watched yet, and adds those that the user chooses to the configuration.
+//! Proposes the backups of this host that are not watched yet, and adds those that the user chooses
+//! to the configuration.
 
 use std::path::Path;
 
@@ -8,9 +9,13 @@ use super::edit;
 use crate::config::Config;
 use crate::discover::{self, NewTarget};
 
-/// Looks for backups, asks which of them to watch, and returns the new configuration file; `None` if it stays as it is. If it may
-/// not ask, the proposals are only printed: nobody can guess which backups must exist.
-pub(crate) fn add(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Result<Option<Edit>, SetupError> {
+/// Looks for backups, asks which of them to watch, and returns the new configuration file; `None`
+/// if it stays as it is. If it may not ask, the proposals are only printed: nobody can guess which
+/// backups must exist.
+pub(crate) fn add(
+    file: &ConfigFile<'_, Config>,
+    setup: &mut Setup<'_>,
+) -> Result<Option<Edit>, SetupError> {
     let found = discover::targets(file.section, setup.root, setup.state);
     if found.is_empty() {
         return Ok(None);
@@ -22,7 +27,10 @@ pub(crate) fn add(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Resul
     }
     setup.print("\nThese backups are not watched yet:\n")?;
     for (number, target) in (1..).zip(&found) {
-        setup.print(&format!("  {number}  {}: {} ({})\n", target.name, target.about, target.location))?;
+        setup.print(&format!(
+            "  {number}  {}: {} ({})\n",
+            target.name, target.about, target.location
+        ))?;
     }
     let chosen = choose(&found, setup)?;
     if chosen.is_empty() {
@@ -33,12 +41,20 @@ pub(crate) fn add(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Resul
         setup.print(&paste(&chosen, file.path))?;
         return Ok(None);
     };
-    let about = format!("{} will also have:\n\n{}", file.path.display(), indented(&edit::section(&chosen)));
+    let about = format!(
+        "{} will also have:\n\n{}",
+        file.path.display(),
+        indented(&edit::section(&chosen))
+    );
     Ok(Some(Edit { text, about }))
 }
 
 fn paste(targets: &[NewTarget], file: &Path) -> String {
-    format!("put its lines into {}:\n\n{}", file.display(), indented(&edit::section(targets)))
+    format!(
+        "put its lines into {}:\n\n{}",
+        file.display(),
+        indented(&edit::section(targets))
+    )
 }
 
 fn choose(found: &[NewTarget], setup: &mut Setup<'_>) -> Result<Vec<NewTarget>, SetupError> {
@@ -46,9 +62,15 @@ fn choose(found: &[NewTarget], setup: &mut Setup<'_>) -> Result<Vec<NewTarget>, 
         let answer = setup.ask("Which of them must exist? Numbers, `all`, or Enter for none: ")?;
         match selected(&answer.unwrap_or_default(), found.len()) {
             Some(numbers) => {
-                return Ok(numbers.into_iter().filter_map(|number| found.get(number - 1).cloned()).collect());
+                return Ok(numbers
+                    .into_iter()
+                    .filter_map(|number| found.get(number - 1).cloned())
+                    .collect());
             }
-            None => setup.print(&format!("Please enter numbers from 1 to {}, as in: 1 3\n", found.len()))?,
+            None => setup.print(&format!(
+                "Please enter numbers from 1 to {}, as in: 1 3\n",
+                found.len()
+            ))?,
         }
     }
 }
@@ -59,7 +81,13 @@ fn selected(answer: &str, count: usize) -> Option<Vec<usize>> {
         return Some((1..=count).collect());
     }
     let words = answer.split([' ', ',']).filter(|word| !word.is_empty());
-    words.map(|word| word.parse().ok().filter(|number| (1..=count).contains(number))).collect()
+    words
+        .map(|word| {
+            word.parse()
+                .ok()
+                .filter(|number| (1..=count).contains(number))
+        })
+        .collect()
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! CronJobs of a cluster that make backups: whether their Jobs succeed. What they store is not looked at.
+//! CronJobs of a cluster that make backups: whether their Jobs succeed. What they store is not
+//! looked at.
 
 use gjallarhorn_service::Failure;
 use gjallarhorn_service::secret::SecretFile;
@@ -12,9 +13,16 @@ use super::{Open, Paths, Source};
 use crate::model::Reading;
 use crate::parse::kubernetes::cronjobs;
 
-pub(crate) const CRONJOBS: Resource =
-    Resource { group: "batch", version: "v1", name: "cronjobs", part_of: "Kubernetes" };
-pub(super) const JOBS: Resource = Resource { name: "jobs", ..CRONJOBS };
+pub(crate) const CRONJOBS: Resource = Resource {
+    group: "batch",
+    version: "v1",
+    name: "cronjobs",
+    part_of: "Kubernetes",
+};
+pub(super) const JOBS: Resource = Resource {
+    name: "jobs",
+    ..CRONJOBS
+};
 
 /// The key `cronjobs` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -36,7 +44,10 @@ impl Open for Config {
     }
 
     fn location(&self) -> String {
-        self.namespace.as_ref().map_or_else(|| "all namespaces".to_owned(), |name| format!("namespace {name}"))
+        self.namespace.as_ref().map_or_else(
+            || "all namespaces".to_owned(),
+            |name| format!("namespace {name}"),
+        )
     }
 }
 
@@ -44,11 +55,30 @@ impl Source for Config {
     fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
         let namespace = self.namespace.as_deref();
         let (cronjobs, jobs) = ask(self.kubeconfig.as_ref(), async |api| {
-            let cronjobs = api.list(&CRONJOBS, Selection { namespace, selector: &self.selector }).await?;
+            let cronjobs = api
+                .list(
+                    &CRONJOBS,
+                    Selection {
+                        namespace,
+                        selector: &self.selector,
+                    },
+                )
+                .await?;
             // Jobs do not inherit the labels of their CronJob.
-            Ok((cronjobs, api.list(&JOBS, Selection { namespace, selector: "" }).await?))
+            Ok((
+                cronjobs,
+                api.list(
+                    &JOBS,
+                    Selection {
+                        namespace,
+                        selector: "",
+                    },
+                )
+                .await?,
+            ))
         })?;
-        // The controller that starts the Jobs reads the clock of its host, most often in the same house as this one.
+        // The controller that starts the Jobs reads the clock of its host, most often in the same
+        // house as this one.
         Ok(cronjobs::reading(&cronjobs, &jobs, &TimeZone::system()))
     }
 }
@@ -63,25 +93,37 @@ mod tests {
     #[test]
     fn the_selector_chooses_cronjobs_and_not_jobs() {
         let server = ApiServer::with(&[
-            ("/cronjobs", include_str!("../../fixtures/kubernetes/cronjobs.json")),
+            (
+                "/cronjobs",
+                include_str!("../../fixtures/kubernetes/cronjobs.json"),
+            ),
             ("/jobs", include_str!("../../fixtures/kubernetes/jobs.json")),
         ]);
         let folder = tempfile::tempdir().unwrap();
-        let text = format!("{{selector: backup=yes, kubeconfig: {}}}", server.kubeconfig(folder.path()));
+        let text = format!(
+            "{{selector: backup=yes, kubeconfig: {}}}",
+            server.kubeconfig(folder.path())
+        );
         let mut config: Config = parse("cronjobs", &text).unwrap();
         let reading = config.read(Timestamp::UNIX_EPOCH).unwrap();
         assert_eq!(reading.items.len(), 7);
         let requests = server.requests();
         assert!(
-            requests[0].starts_with("GET /apis/batch/v1/cronjobs?limit=100&labelSelector=backup%3Dyes "),
+            requests[0]
+                .starts_with("GET /apis/batch/v1/cronjobs?limit=100&labelSelector=backup%3Dyes "),
             "{requests:?}"
         );
-        assert!(requests[1].starts_with("GET /apis/batch/v1/jobs?limit=100 "), "{requests:?}");
+        assert!(
+            requests[1].starts_with("GET /apis/batch/v1/jobs?limit=100 "),
+            "{requests:?}"
+        );
     }
 
     #[test]
     fn a_selector_is_needed() {
-        let error = parse::<Config>("backup", "{namespace: media}").unwrap_err().to_string();
+        let error = parse::<Config>("backup", "{namespace: media}")
+            .unwrap_err()
+            .to_string();
         assert!(error.contains("missing key `selector`"), "{error}");
     }
 }

@@ -49,12 +49,19 @@ impl Lister {
     #[must_use]
     pub fn open(paths: &Paths) -> Option<Lister> {
         // At boot the module may be loaded after the exporter has started.
-        let is_installed = ["usr/sbin/zfs", "sbin/zfs"].iter().any(|program| paths.root.join(program).exists());
-        (is_installed || Machine::new(&paths.root).pools().is_ok()).then(|| Lister::new(child::datasets(paths)))
+        let is_installed = ["usr/sbin/zfs", "sbin/zfs"]
+            .iter()
+            .any(|program| paths.root.join(program).exists());
+        (is_installed || Machine::new(&paths.root).pools().is_ok())
+            .then(|| Lister::new(child::datasets(paths)))
     }
 
     pub(crate) fn new(datasets: Result<Datasets, Failure>) -> Lister {
-        Lister { datasets, surveys: BTreeMap::new(), counts: Counts::default() }
+        Lister {
+            datasets,
+            surveys: BTreeMap::new(),
+            counts: Counts::default(),
+        }
     }
 
     /// Blocks.
@@ -69,13 +76,21 @@ impl Lister {
         let datasets = self.datasets.as_mut().map_err(|failure| failure.again())?;
         let (tree, mut unreadable) = survey_pools(datasets, &mut self.surveys, now)?;
         self.counts.keep(&tree);
-        let (mounts, copies) = (Mounts::read(datasets.machine(), &tree), survey::copies(&tree, &self.surveys, now));
+        let (mounts, copies) = (
+            Mounts::read(datasets.machine(), &tree),
+            survey::copies(&tree, &self.surveys, now),
+        );
         let mut all = Vec::new();
         for ((name, properties), survey) in tree.iter().zip(self.surveys.values()) {
             if unreadable.iter().any(|(pool, _)| pool == tree::pool(name)) {
                 continue;
             }
-            match self.counts.has_data(datasets, name, properties, mounts.folders_in(name, properties)) {
+            match self.counts.has_data(
+                datasets,
+                name,
+                properties,
+                mounts.folders_in(name, properties),
+            ) {
                 Err(failure) => unreadable.push((tree::pool(name).to_owned(), failure)),
                 Ok(has_data) => all.push(Dataset {
                     name: name.clone(),
@@ -93,14 +108,27 @@ impl Lister {
                 }),
             }
         }
-        all.retain(|dataset| unreadable.iter().all(|(pool, _)| pool != tree::pool(&dataset.name)));
+        all.retain(|dataset| {
+            unreadable
+                .iter()
+                .all(|(pool, _)| pool != tree::pool(&dataset.name))
+        });
         // It was exported meanwhile.
-        unreadable.retain(|(pool, _)| datasets.machine().pools().is_ok_and(|pools| pools.contains(pool)));
-        Ok(Listed { datasets: all, unreadable })
+        unreadable.retain(|(pool, _)| {
+            datasets
+                .machine()
+                .pools()
+                .is_ok_and(|pools| pools.contains(pool))
+        });
+        Ok(Listed {
+            datasets: all,
+            unreadable,
+        })
     }
 }
 
-/// The datasets of all pools that can be read, and the other pools. Afterwards `surveys` has exactly these datasets.
+/// The datasets of all pools that can be read, and the other pools. Afterwards `surveys` has
+/// exactly these datasets.
 pub(crate) fn survey_pools(
     datasets: &mut Datasets,
     surveys: &mut BTreeMap<String, Survey>,
@@ -129,7 +157,10 @@ fn survey_pool(
 ) -> Result<Tree, Failure> {
     let tree = tree::read(datasets, pool, |_| true)?;
     for (name, properties) in &tree {
-        surveys.entry(name.clone()).or_default().update(datasets, name, properties, now)?;
+        surveys
+            .entry(name.clone())
+            .or_default()
+            .update(datasets, name, properties, now)?;
     }
     tree::check_pool(datasets, pool)?;
     if tree.is_empty() {

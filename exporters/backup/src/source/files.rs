@@ -1,8 +1,10 @@
 //! Files that a job writes or copies. One of:
 //!
 //! - a `marker` that the job touches at its end,
-//! - a `canary`: a file with the time in it, written at the origin and read at the copy, which says how old the copied data is,
-//! - the files of a folder (`newest-in`), each of them a backup, or all of them together the copy of a tree.
+//! - a `canary`: a file with the time in it, written at the origin and read at the copy, which says
+//!   how old the copied data is,
+//! - the files of a folder (`newest-in`), each of them a backup, or all of them together the copy
+//!   of a tree.
 
 use std::fs::{self, Metadata};
 use std::os::unix::fs::MetadataExt as _;
@@ -33,8 +35,12 @@ use mount::Mount;
 use walk::Budget;
 
 /// What is looked at in one reading.
-const BUDGET: Budget = Budget { entries: 500_000, time: Duration::from_secs(60) };
-/// A folder that takes this long to read is read at most for one part in [`REST`] of the time, so that the disk is free for others.
+const BUDGET: Budget = Budget {
+    entries: 500_000,
+    time: Duration::from_secs(60),
+};
+/// A folder that takes this long to read is read at most for one part in [`REST`] of the time, so
+/// that the disk is free for others.
 const SLOW: Duration = Duration::from_secs(1);
 const REST: u32 = 20;
 /// Clocks may differ by so much.
@@ -87,7 +93,14 @@ impl TryFrom<Keys> for Config {
                     "`name` chooses among the files of one directory, it cannot be used with `recursive`".to_owned()
                 );
             }
-            (None, None, Some(folder)) => (if keys.recursive { Kind::Tree } else { Kind::Folder }, folder),
+            (None, None, Some(folder)) => (
+                if keys.recursive {
+                    Kind::Tree
+                } else {
+                    Kind::Folder
+                },
+                folder,
+            ),
             (Some(_), None, None) | (None, Some(_), None) if is_filtered => {
                 return Err("`recursive`, `name` and `min-size` belong to `newest-in`".to_owned());
             }
@@ -99,7 +112,14 @@ impl TryFrom<Keys> for Config {
                 );
             }
         };
-        Ok(Config { kind, path, filter: Filter { name, min_size: keys.min_size.map_or(0, Size::get) } })
+        Ok(Config {
+            kind,
+            path,
+            filter: Filter {
+                name,
+                min_size: keys.min_size.map_or(0, Size::get),
+            },
+        })
     }
 }
 
@@ -132,16 +152,30 @@ impl Source for Files {
         let mut reading = match self.config.kind {
             Kind::Marker => one(marker(&self.config.path)?),
             Kind::Canary => one(canary(&self.config.path)?),
-            Kind::Folder | Kind::Tree => self.folder(now).map_err(|failure| self.with_advice(failure))?,
+            Kind::Folder | Kind::Tree => self
+                .folder(now)
+                .map_err(|failure| self.with_advice(failure))?,
         };
         let path = &self.config.path;
-        let disk = if path.is_dir() { path } else { path.parent().unwrap_or(path) };
-        let has_backups = reading.items.values().flat_map(|item| &item.backups).any(Backup::is_good);
+        let disk = if path.is_dir() {
+            path
+        } else {
+            path.parent().unwrap_or(path)
+        };
+        let has_backups = reading
+            .items
+            .values()
+            .flat_map(|item| &item.backups)
+            .any(Backup::is_good);
         reading.is_blank = self.mount.is_away(disk, has_backups, reading.is_blank);
         // Below a bare mount point lies another disk.
         let disk = statvfs(disk).ok().filter(|_| !reading.is_blank);
-        let free_bytes = disk.and_then(|disk| disk.blocks_available().checked_mul(disk.fragment_size()));
-        Ok(Reading { free_bytes, ..reading })
+        let free_bytes =
+            disk.and_then(|disk| disk.blocks_available().checked_mul(disk.fragment_size()));
+        Ok(Reading {
+            free_bytes,
+            ..reading
+        })
     }
 
     fn next_in(&self) -> Option<Duration> {
@@ -150,37 +184,69 @@ impl Source for Files {
 }
 
 fn one(backup: Option<Backup>) -> Reading {
-    Reading::of_one(Item { backups: backup.into_iter().collect(), ..Item::default() })
+    Reading::of_one(Item {
+        backups: backup.into_iter().collect(),
+        ..Item::default()
+    })
 }
 
 /// A marker is made to be empty: its size says nothing of the backup.
 fn marker(file: &Path) -> Result<Option<Backup>, Failure> {
-    if_there(file, fs::metadata(file).map_err(|error| Failure::io("read", file, error)))?
-        .map(|metadata| Ok(Backup::new(modified(&metadata), Outcome::Ok)))
-        .transpose()
+    if_there(
+        file,
+        fs::metadata(file).map_err(|error| Failure::io("read", file, error)),
+    )?
+    .map(|metadata| Ok(Backup::new(modified(&metadata), Outcome::Ok)))
+    .transpose()
 }
 
 /// The time in a canary is that of the data: the copy was made later.
 fn canary(file: &Path) -> Result<Option<Backup>, Failure> {
-    let Some(bytes) = if_there(file, bounded::read(file, CANARY_BYTES))? else { return Ok(None) };
+    let Some(bytes) = if_there(file, bounded::read(file, CANARY_BYTES))? else {
+        return Ok(None);
+    };
     let expected = "expected the time, as `date +%s` or `date -Is` writes it";
-    let malformed = || Failure::new(FailureKind::Malformed, "read", file.display().to_string()).because(expected);
-    Ok(Some(Backup::new(canary::time(&bytes).ok_or_else(malformed)?, Outcome::Ok)))
+    let malformed = || {
+        Failure::new(FailureKind::Malformed, "read", file.display().to_string()).because(expected)
+    };
+    Ok(Some(Backup::new(
+        canary::time(&bytes).ok_or_else(malformed)?,
+        Outcome::Ok,
+    )))
 }
 
-/// `None` for a file that does not exist: there was no backup yet. Without its folder nothing is known: a disk is not mounted.
+/// `None` for a file that does not exist: there was no backup yet. Without its folder nothing is
+/// known: a disk is not mounted.
 fn if_there<T>(file: &Path, read: Result<T, Failure>) -> Result<Option<T>, Failure> {
     match read {
-        Err(failure) if failure.kind == FailureKind::Absent && file.parent().is_some_and(Path::is_dir) => Ok(None),
+        Err(failure)
+            if failure.kind == FailureKind::Absent && file.parent().is_some_and(Path::is_dir) =>
+        {
+            Ok(None)
+        }
         read => read.map(Some),
     }
 }
 
 impl Files {
     fn new(config: &Config, paths: &Paths) -> Files {
-        let path = paths.root.join(config.path.strip_prefix("/").unwrap_or(&config.path));
-        let (config, folder) = (Config { path, ..config.clone() }, Folder::new(Dumps::new(paths)));
-        Files { config, budget: BUDGET, folder, mount: Mount::default(), last: None }
+        let path = paths
+            .root
+            .join(config.path.strip_prefix("/").unwrap_or(&config.path));
+        let (config, folder) = (
+            Config {
+                path,
+                ..config.clone()
+            },
+            Folder::new(Dumps::new(paths)),
+        );
+        Files {
+            config,
+            budget: BUDGET,
+            folder,
+            mount: Mount::default(),
+            last: None,
+        }
     }
 
     /// What a folder holds, or held a moment ago if reading it takes long.
@@ -198,14 +264,17 @@ impl Files {
             _ => tree::read(path, filter.min_size, self.budget, now)?,
         };
         let took = began.elapsed();
-        self.last = (took >= SLOW).then(|| (reading.clone(), gjallarhorn_service::Timestamp::now(), took));
+        self.last =
+            (took >= SLOW).then(|| (reading.clone(), gjallarhorn_service::Timestamp::now(), took));
         Ok(reading)
     }
 
     /// Says where a pattern belongs that was written into the path.
     fn with_advice(&self, failure: Failure) -> Failure {
         match failure.kind == FailureKind::Absent && self.config.location().contains(['*', '%']) {
-            true => failure.because("`newest-in` is the directory itself; write the pattern for its files as `name`"),
+            true => failure.because(
+                "`newest-in` is the directory itself; write the pattern for its files as `name`",
+            ),
             false => failure,
         }
     }

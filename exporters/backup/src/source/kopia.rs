@@ -41,7 +41,11 @@ pub struct Config {
 impl Open for Config {
     fn open(&self, _paths: &Paths) -> Box<dyn Source> {
         let credentials_file = Some(self.credentials_file.clone());
-        let access = Access { credentials_file, ca_file: self.ca_file.clone(), region: None };
+        let access = Access {
+            credentials_file,
+            ca_file: self.ca_file.clone(),
+            region: None,
+        };
         Box::new(Kopia {
             url: self.location(),
             http: Http::new(self.ca_file.clone()),
@@ -58,7 +62,8 @@ impl Open for Config {
 struct Kopia {
     url: String,
     access: Access,
-    /// By item, what its last good snapshot holds: the server names only the newest, which may be a checkpoint.
+    /// By item, what its last good snapshot holds: the server names only the newest, which may be a
+    /// checkpoint.
     contents: BTreeMap<String, Vec<Content>>,
     http: Http,
 }
@@ -67,11 +72,15 @@ impl Source for Kopia {
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
         let sources: Sources = self.get(SOURCES)?;
         // Only coverage needs it, and can do without.
-        let storage = self.get(STATUS).map_or(Storage::Unknown, |status| self.storage(&status));
+        let storage = self
+            .get(STATUS)
+            .map_or(Storage::Unknown, |status| self.storage(&status));
         let mut reading = sources.reading_at(&TimeZone::system(), now, &storage);
         let mut before = std::mem::take(&mut self.contents);
         for (name, item) in &mut reading.items {
-            if (item.is_runs || !item.backups.is_empty()) && !item.backups.iter().any(Backup::is_good) {
+            if (item.is_runs || !item.backups.is_empty())
+                && !item.backups.iter().any(Backup::is_good)
+            {
                 item.contents = before.remove(name).unwrap_or_default();
             }
             self.contents.insert(name.clone(), item.contents.clone());
@@ -85,7 +94,9 @@ impl Kopia {
         let url = format!("{}{path}", self.url);
         let failed = |kind| Failure::new(kind, "read", url.clone());
         let authorization = self.authorization()?;
-        let response = self.http.get(&url, &[("authorization", &authorization)], failed)?;
+        let response = self
+            .http
+            .get(&url, &[("authorization", &authorization)], failed)?;
         let reason = match response.status {
             200 => {
                 return serde_json::from_slice(&response.body)
@@ -105,13 +116,19 @@ impl Kopia {
 
     fn storage(&self, status: &Status) -> Storage {
         let host = host_of(&self.url).unwrap_or_default();
-        let is_here = host == "localhost" || host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
+        let is_here = host == "localhost"
+            || host
+                .parse()
+                .is_ok_and(|address: IpAddr| address.is_loopback());
         match status.repository() {
             Repository::Folder(Some(path)) if is_here => Storage::Folder(path.to_owned()),
             Repository::Folder(_) => Storage::Server(host),
             // The loopback address of the kopia server is not that of this machine.
             Repository::Server(address)
-                if matches!(host_of(address).as_deref(), Some("localhost" | "127.0.0.1" | "::1")) =>
+                if matches!(
+                    host_of(address).as_deref(),
+                    Some("localhost" | "127.0.0.1" | "::1")
+                ) =>
             {
                 Storage::Server(host)
             }
@@ -122,10 +139,18 @@ impl Kopia {
     }
 
     fn authorization(&self) -> Result<String, Failure> {
-        let credentials =
-            self.access.credentials()?.ok_or_else(|| Failure::new(FailureKind::Absent, "read", "password"))?;
-        let (user, password) = (credentials.get("KOPIA_USERNAME")?, credentials.get("KOPIA_PASSWORD")?);
-        Ok(format!("Basic {}", BASE64_STANDARD.encode(format!("{}:{}", user.reveal(), password.reveal()))))
+        let credentials = self
+            .access
+            .credentials()?
+            .ok_or_else(|| Failure::new(FailureKind::Absent, "read", "password"))?;
+        let (user, password) = (
+            credentials.get("KOPIA_USERNAME")?,
+            credentials.get("KOPIA_PASSWORD")?,
+        );
+        Ok(format!(
+            "Basic {}",
+            BASE64_STANDARD.encode(format!("{}:{}", user.reveal(), password.reveal()))
+        ))
     }
 }
 
@@ -156,14 +181,33 @@ mod tests {
         let file = folder.path().join("credentials");
         std::fs::write(&file, "KOPIA_USERNAME=control\nKOPIA_PASSWORD=word\n").unwrap();
         let credentials_file = SecretFile::new(file.display().to_string());
-        let config = Config { server: server.url.clone(), credentials_file, ca_file: None };
-        let mut source = config.open(&Paths { root: "/".into(), state: "/nowhere".into(), target: "cloud".into() });
-        let mut read =
-            || source.read("2026-12-22T20:00:00Z".parse().unwrap()).unwrap().items["root@odin:/srv/photos"].clone();
+        let config = Config {
+            server: server.url.clone(),
+            credentials_file,
+            ca_file: None,
+        };
+        let mut source = config.open(&Paths {
+            root: "/".into(),
+            state: "/nowhere".into(),
+            target: "cloud".into(),
+        });
+        let mut read = || {
+            source
+                .read("2026-12-22T20:00:00Z".parse().unwrap())
+                .unwrap()
+                .items["root@odin:/srv/photos"]
+                .clone()
+        };
         let complete = read();
-        assert_eq!(complete.contents[0].storage, Storage::Folder("/tank/kopia".into()));
+        assert_eq!(
+            complete.contents[0].storage,
+            Storage::Folder("/tank/kopia".into())
+        );
         is_running.store(true, Ordering::Relaxed);
         let running = read();
-        assert_eq!((running.running_since.is_some(), running.contents), (true, complete.contents));
+        assert_eq!(
+            (running.running_since.is_some(), running.contents),
+            (true, complete.contents)
+        );
     }
 }

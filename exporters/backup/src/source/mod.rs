@@ -1,4 +1,5 @@
-//! Where backups are read from. Adding a kind is one line in `kinds!` below and a module with a `Config`.
+//! Where backups are read from. Adding a kind is one line in `kinds!` below and a module with a
+//! `Config`.
 //!
 //! Nothing here can change a backup: a [`Source`] only reads.
 
@@ -46,14 +47,16 @@ label_values! {
 
 /// Something that knows of backups.
 pub trait Source: Send {
-    /// What it knows of them at `now`. Blocks: called again and again, never twice at once, so that it can keep
-    /// what cannot change from one reading to the next.
+    /// What it knows of them at `now`. Blocks: called again and again, never twice at once, so that
+    /// it can keep what cannot change from one reading to the next.
     ///
     /// # Errors
-    /// The source as a whole cannot be read. A part that cannot be read is no error, and no number either.
+    /// The source as a whole cannot be read. A part that cannot be read is no error, and no number
+    /// either.
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure>;
 
-    /// Lets the next reading look into the backups, if the source can. `wanted` gives the folders to look for, and may block.
+    /// Lets the next reading look into the backups, if the source can. `wanted` gives the folders
+    /// to look for, and may block.
     fn look_for(&mut self, _wanted: &dyn Fn() -> Wanted) {}
 
     /// What that reading found in them.
@@ -66,7 +69,8 @@ pub trait Source: Send {
         Volumes::default()
     }
 
-    /// The time until the next reading, if that must be sooner than usual: asked after each reading, also after one that failed.
+    /// The time until the next reading, if that must be sooner than usual: asked after each
+    /// reading, also after one that failed.
     fn next_in(&self) -> Option<Duration> {
         None
     }
@@ -105,7 +109,8 @@ pub(crate) trait Open {
         None
     }
 
-    /// How often it is read. `configured` is the key `interval`; a source that costs next to nothing may be read more often.
+    /// How often it is read. `configured` is the key `interval`; a source that costs next to
+    /// nothing may be read more often.
     fn interval(&self, configured: Duration) -> Duration {
         configured
     }
@@ -233,10 +238,15 @@ kinds! {
 }
 
 impl SourceConfig {
-    /// Makes the source; reads nothing yet. `is_scheduled`: the configuration of the target has a schedule.
+    /// Makes the source; reads nothing yet. `is_scheduled`: the configuration of the target has a
+    /// schedule.
     #[must_use]
     pub fn open(&self, paths: &Paths, is_scheduled: bool) -> Box<dyn Source> {
-        if is_scheduled { self.config().open_scheduled(paths) } else { self.config().open(paths) }
+        if is_scheduled {
+            self.config().open_scheduled(paths)
+        } else {
+            self.config().open(paths)
+        }
     }
 
     /// What people should know about such backups.
@@ -254,7 +264,10 @@ impl SourceConfig {
     }
 
     pub(crate) fn is_of_cluster(&self) -> bool {
-        matches!(self, SourceConfig::Velero(_) | SourceConfig::CronJobs(_) | SourceConfig::VolumeSnapshots(_))
+        matches!(
+            self,
+            SourceConfig::Velero(_) | SourceConfig::CronJobs(_) | SourceConfig::VolumeSnapshots(_)
+        )
     }
 
     /// How often it is read.

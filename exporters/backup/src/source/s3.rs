@@ -1,4 +1,5 @@
-//! Dumps and copies in an S3 bucket: each object that a job uploads is a backup, or each dated folder.
+//! Dumps and copies in an S3 bucket: each object that a job uploads is a backup, or each dated
+//! folder.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -31,7 +32,8 @@ const MOST_OBJECTS: usize = 20_000;
 const MOST_PERIODS: usize = 32;
 /// How many days back prefixes are made for.
 const MOST_DAYS: usize = 400;
-/// The largest offset from UTC. The time zone of the dates in object names is not known, so they may be this far ahead.
+/// The largest offset from UTC. The time zone of the dates in object names is not known, so they
+/// may be this far ahead.
 const EASTERNMOST: SignedDuration = SignedDuration::from_hours(14);
 
 /// The key `s3` of a target.
@@ -61,7 +63,9 @@ impl TryFrom<String> for Prefix {
     fn try_from(text: String) -> Result<Prefix, String> {
         match strtime::format(&text, Date::default()) {
             Ok(_) => Ok(Prefix(text)),
-            Err(error) => Err(format!("a prefix may contain parts of a date, such as %Y, %m and %d: {error}")),
+            Err(error) => Err(format!(
+                "a prefix may contain parts of a date, such as %Y, %m and %d: {error}"
+            )),
         }
     }
 }
@@ -69,7 +73,9 @@ impl TryFrom<String> for Prefix {
 impl Prefix {
     /// The different prefixes of the last days, newest first.
     fn periods(&self, now: Timestamp) -> Vec<String> {
-        let newest = TimeZone::UTC.to_datetime(now.saturating_add(EASTERNMOST).unwrap_or(now)).date();
+        let newest = TimeZone::UTC
+            .to_datetime(now.saturating_add(EASTERNMOST).unwrap_or(now))
+            .date();
         let days = std::iter::successors(Some(newest), |day| day.yesterday().ok()).take(MOST_DAYS);
         let mut periods = Vec::new();
         for period in days.filter_map(|day| strtime::format(&self.0, day).ok()) {
@@ -83,14 +89,39 @@ impl Prefix {
 
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
-        let Config { credentials_file, ca_file, region, .. } = self.clone();
-        let store = S3::new(self.bucket.clone(), Access { credentials_file, ca_file, region });
-        Box::new(Objects { config: self.clone(), store, dumps: Dumps::new(paths) })
+        let Config {
+            credentials_file,
+            ca_file,
+            region,
+            ..
+        } = self.clone();
+        let store = S3::new(
+            self.bucket.clone(),
+            Access {
+                credentials_file,
+                ca_file,
+                region,
+            },
+        );
+        Box::new(Objects {
+            config: self.clone(),
+            store,
+            dumps: Dumps::new(paths),
+        })
     }
 
     fn location(&self) -> String {
-        let name = self.name.as_ref().map_or("", DatedName::as_str).trim_start_matches('*');
-        format!("{}{}*{name}{}", self.bucket, self.prefix.0.trim_end_matches('*'), self.suffix.trim_start_matches('*'))
+        let name = self
+            .name
+            .as_ref()
+            .map_or("", DatedName::as_str)
+            .trim_start_matches('*');
+        format!(
+            "{}{}*{name}{}",
+            self.bucket,
+            self.prefix.0.trim_end_matches('*'),
+            self.suffix.trim_start_matches('*')
+        )
     }
 
     fn method(&self) -> Method {
@@ -105,7 +136,8 @@ struct Objects {
 }
 
 impl Source for Objects {
-    /// Lists the period with the newest good backup and the one before it, which is needed for the usual size.
+    /// Lists the period with the newest good backup and the one before it, which is needed for the
+    /// usual size.
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
         let (mut dumps, mut others) = (Vec::<Dump>::new(), Vec::new());
         let (filter, periods) = (Filter::new(&self.config), self.config.prefix.periods(now));
@@ -115,11 +147,22 @@ impl Source for Objects {
             // A server knows no wildcards.
             let plain = prefix.split(WILDCARDS).next().unwrap_or_default();
             if listed.replace(plain) != Some(plain) {
-                objects = self.store.objects(plain, "", MOST_OBJECTS).map_err(with_advice)?;
-                others.extend(objects.iter().rev().take(4).map(|object| object.name.clone()));
+                objects = self
+                    .store
+                    .objects(plain, "", MOST_OBJECTS)
+                    .map_err(with_advice)?;
+                others.extend(
+                    objects
+                        .iter()
+                        .rev()
+                        .take(4)
+                        .map(|object| object.name.clone()),
+                );
             }
             let pattern = NamePattern::new(&format!("{prefix}*"), false);
-            dumps.extend(filter.dumps(&objects, |key| key.starts_with(prefix) || pattern.read(key).is_some()));
+            dumps.extend(filter.dumps(&objects, |key| {
+                key.starts_with(prefix) || pattern.read(key).is_some()
+            }));
             if is_last {
                 break;
             }
@@ -128,8 +171,15 @@ impl Source for Objects {
         let nothing = note(about, others.iter().map(String::as_str)).filter(|_| dumps.is_empty());
         // There may be older backups. An empty reading would report them as deleted.
         if dumps.is_empty() && periods.len() > 1 {
-            let why = format!("the last {} periods have no matching object; is `prefix` right?", periods.len());
-            let failure = Failure::new(FailureKind::Absent, "find objects in", self.config.location());
+            let why = format!(
+                "the last {} periods have no matching object; is `prefix` right?",
+                periods.len()
+            );
+            let failure = Failure::new(
+                FailureKind::Absent,
+                "find objects in",
+                self.config.location(),
+            );
             return Err(failure.because(nothing.unwrap_or(why)));
         }
         let mut reading = self.dumps.reading(dumps, now);
@@ -147,8 +197,14 @@ fn with_advice(failure: Failure) -> Failure {
     if failure.kind != FailureKind::Oversized {
         return failure;
     }
-    let why = failure.source.as_ref().map(|source| format!("{source}; ")).unwrap_or_default();
-    failure.because(format!("{why}use a longer `prefix`, with the month if the names contain it (`pg/%Y/%m/`)"))
+    let why = failure
+        .source
+        .as_ref()
+        .map(|source| format!("{source}; "))
+        .unwrap_or_default();
+    failure.because(format!(
+        "{why}use a longer `prefix`, with the month if the names contain it (`pg/%Y/%m/`)"
+    ))
 }
 
 #[cfg(test)]

@@ -31,27 +31,39 @@ pub trait Store: Send {
     /// It cannot be listed, or has more than `limit` files.
     fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure>;
 
-    /// The files of the folders `snapshots` and `locks`, with one request if the store can do that. `None` if the locks cannot be
-    /// listed.
+    /// The files of the folders `snapshots` and `locks`, with one request if the store can do that.
+    /// `None` if the locks cannot be listed.
     ///
     /// # Errors
     /// The snapshots cannot be listed, or there are more than `limit` files.
-    fn snapshots_and_locks(&mut self, limit: usize) -> Result<(Vec<Entry>, Option<Vec<Entry>>), Failure> {
-        Ok((self.list("snapshots", limit)?, self.list("locks", limit).ok()))
+    fn snapshots_and_locks(
+        &mut self,
+        limit: usize,
+    ) -> Result<(Vec<Entry>, Option<Vec<Entry>>), Failure> {
+        Ok((
+            self.list("snapshots", limit)?,
+            self.list("locks", limit).ok(),
+        ))
     }
 
-    /// A whole file of at most `limit` bytes. Its name is the one that `list` gave, with the folder before it.
+    /// A whole file of at most `limit` bytes. Its name is the one that `list` gave, with the folder
+    /// before it.
     ///
     /// # Errors
     /// It cannot be read; `absent` if it was deleted since it was listed.
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure>;
 
-    /// `length` bytes of a file from `offset` on, or fewer if it ends before. A pack is named `data/01/0123…`.
+    /// `length` bytes of a file from `offset` on, or fewer if it ends before. A pack is named
+    /// `data/01/0123…`.
     ///
     /// # Errors
     /// As [`Store::get`]; `unsupported` if the store gives only whole files.
     fn get_range(&mut self, name: &str, _offset: u64, _length: usize) -> Result<Vec<u8>, Failure> {
-        Err(Failure::new(FailureKind::Unsupported, "read a part of", name))
+        Err(Failure::new(
+            FailureKind::Unsupported,
+            "read a part of",
+            name,
+        ))
     }
 
     /// The files in the 256 folders below `data`, without the names of those.
@@ -61,7 +73,10 @@ pub trait Store: Send {
     fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
         let mut packs = Vec::new();
         for folder in 0..=u8::MAX {
-            packs.extend(self.list(&format!("data/{folder:02x}"), limit.saturating_sub(packs.len()))?);
+            packs.extend(self.list(
+                &format!("data/{folder:02x}"),
+                limit.saturating_sub(packs.len()),
+            )?);
         }
         Ok(packs)
     }
@@ -85,7 +100,9 @@ impl Address {
     #[must_use]
     pub fn open(&self, root: &Path, access: Access) -> Box<dyn Store> {
         match self {
-            Address::Folder(path) => Box::new(Folder::new(root.join(path.strip_prefix("/").unwrap_or(path)))),
+            Address::Folder(path) => Box::new(Folder::new(
+                root.join(path.strip_prefix("/").unwrap_or(path)),
+            )),
             Address::Rest(address) => Box::new(Rest::new(address.clone(), access)),
             Address::S3(address) => Box::new(S3::new(address.clone(), access)),
         }
@@ -95,14 +112,18 @@ impl Address {
 /// The body of a response, if it has at most `limit` bytes.
 fn within(response: Response, limit: usize, what: &str) -> Result<Vec<u8>, Failure> {
     if response.body.len() > limit {
-        return Err(Failure::new(FailureKind::Oversized, "read", what).because(format!("more than {limit} bytes")));
+        return Err(Failure::new(FailureKind::Oversized, "read", what)
+            .because(format!("more than {limit} bytes")));
     }
     Ok(response.body.into())
 }
 
 /// The value of the header `Range`.
 fn range(offset: u64, length: usize) -> String {
-    format!("bytes={offset}-{}", offset.saturating_add(u64::try_from(length.saturating_sub(1)).unwrap_or(u64::MAX)))
+    format!(
+        "bytes={offset}-{}",
+        offset.saturating_add(u64::try_from(length.saturating_sub(1)).unwrap_or(u64::MAX))
+    )
 }
 
 /// The body of the response to a request with [`range`].
@@ -111,7 +132,10 @@ fn ranged(response: Response, offset: u64, length: usize, what: &str) -> Result<
         // The file ends before.
         416 => Ok(Vec::new()),
         200 if offset > 0 || response.body.len() > length => {
-            Err(Failure::new(FailureKind::Unsupported, "read a part of", what).because("the server ignores `Range`"))
+            Err(
+                Failure::new(FailureKind::Unsupported, "read a part of", what)
+                    .because("the server ignores `Range`"),
+            )
         }
         _ => within(response, length, what),
     }
@@ -130,14 +154,21 @@ impl Folder {
 
     fn entries(&self, folder: &Path, limit: usize) -> Result<Vec<Entry>, Failure> {
         let names = match bounded::list(folder, limit) {
-            // Without the folder around it the store itself is missing: a disk that is not mounted has no backups to count.
-            Err(failure) if failure.kind == FailureKind::Absent && self.0.is_dir() => return Ok(Vec::new()),
+            // Without the folder around it the store itself is missing: a disk that is not mounted
+            // has no backups to count.
+            Err(failure) if failure.kind == FailureKind::Absent && self.0.is_dir() => {
+                return Ok(Vec::new());
+            }
             names => names?,
         };
-        names.into_iter().filter_map(|name| entry(folder, name).transpose()).collect()
+        names
+            .into_iter()
+            .filter_map(|name| entry(folder, name).transpose())
+            .collect()
     }
 
-    /// Adds to a denied reading the command that grants it. Restic gives the group the same rights on new files as `config` has.
+    /// Adds to a denied reading the command that grants it. Restic gives the group the same rights
+    /// on new files as `config` has.
     fn with_advice(&self, failure: Failure) -> Failure {
         if failure.kind != FailureKind::Denied {
             return failure;
@@ -152,7 +183,8 @@ impl Folder {
 
 impl Store for Folder {
     fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure> {
-        self.entries(&self.0.join(folder), limit).map_err(|failure| self.with_advice(failure))
+        self.entries(&self.0.join(folder), limit)
+            .map_err(|failure| self.with_advice(failure))
     }
 
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
@@ -160,7 +192,8 @@ impl Store for Folder {
     }
 
     fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
-        bounded::read_range(&self.0.join(name), offset, length).map_err(|failure| self.with_advice(failure))
+        bounded::read_range(&self.0.join(name), offset, length)
+            .map_err(|failure| self.with_advice(failure))
     }
 
     fn free_bytes(&mut self) -> Option<u64> {
@@ -178,7 +211,11 @@ fn entry(folder: &Path, name: String) -> Result<Option<Entry>, Failure> {
         metadata => metadata.map_err(failed)?,
     };
     let modified = Timestamp::try_from(metadata.modified().map_err(failed)?).ok();
-    Ok(metadata.is_file().then_some(Entry { name, size: metadata.len(), modified }))
+    Ok(metadata.is_file().then_some(Entry {
+        name,
+        size: metadata.len(),
+        modified,
+    }))
 }
 
 #[cfg(test)]
@@ -192,13 +229,25 @@ mod tests {
         std::fs::write(folder.path().join("repository/snapshots/one"), "123").unwrap();
         let mut store = Folder::new(folder.path().join("repository"));
         let entries = store.list("snapshots", 10).unwrap();
-        assert_eq!(entries.iter().map(|entry| (entry.name.as_str(), entry.size)).collect::<Vec<_>>(), [("one", 3)]);
+        assert_eq!(
+            entries
+                .iter()
+                .map(|entry| (entry.name.as_str(), entry.size))
+                .collect::<Vec<_>>(),
+            [("one", 3)]
+        );
         assert_eq!(store.get("snapshots/one", 3).unwrap(), b"123");
-        assert_eq!(store.list("snapshots", 1).unwrap_err().kind, FailureKind::Oversized);
+        assert_eq!(
+            store.list("snapshots", 1).unwrap_err().kind,
+            FailureKind::Oversized
+        );
         assert_eq!(store.list("locks", 10).unwrap(), []);
         assert!(store.free_bytes().is_some_and(|bytes| bytes > 0));
         assert_eq!(
-            Folder::new(folder.path().join("unmounted")).list("locks", 10).unwrap_err().kind,
+            Folder::new(folder.path().join("unmounted"))
+                .list("locks", 10)
+                .unwrap_err()
+                .kind,
             FailureKind::Absent
         );
     }

@@ -27,7 +27,11 @@ impl TryFrom<Vec<String>> for Names {
 
     fn try_from(names: Vec<String>) -> Result<Names, Self::Error> {
         let names: Vec<String> = names.iter().map(|name| name.trim().to_owned()).collect();
-        if names.iter().any(String::is_empty) { Err("one of the names is empty") } else { Ok(Names(names)) }
+        if names.iter().any(String::is_empty) {
+            Err("one of the names is empty")
+        } else {
+            Ok(Names(names))
+        }
     }
 }
 
@@ -48,9 +52,11 @@ pub struct Target {
     pub max_runtime: Option<Runtime>,
     /// Items and parts that are gone for good. `*` stands for any text.
     pub retired: Vec<String>,
-    /// The day on which much data was removed on purpose. Backups up to its end are not compared with later ones.
+    /// The day on which much data was removed on purpose. Backups up to its end are not compared
+    /// with later ones.
     pub usual_since: Option<Date>,
-    /// The claims and datasets that it holds, where its source cannot tell. `*` stands for any text.
+    /// The claims and datasets that it holds, where its source cannot tell. `*` stands for any
+    /// text.
     pub covers: Vec<String>,
     /// The ZFS pool in which its backups are stored, where its source cannot tell.
     pub pool: Option<String>,
@@ -67,12 +73,16 @@ pub struct ScheduleKeys {
 }
 
 impl ScheduleKeys {
-    /// The schedule that the keys make; `None` if there are none. `zone` is used without a time zone.
+    /// The schedule that the keys make; `None` if there are none. `zone` is used without a time
+    /// zone.
     ///
     /// # Errors
     /// [`ScheduleError`].
     pub fn parse(&self, zone: &TimeZone) -> Result<Option<Schedule>, ScheduleError> {
-        let zone = self.timezone.as_deref().map_or_else(|| Ok(zone.clone()), time_zone)?;
+        let zone = self
+            .timezone
+            .as_deref()
+            .map_or_else(|| Ok(zone.clone()), time_zone)?;
         match (&self.every, &self.cron) {
             (Some(_), Some(_)) => Err(ScheduleError::Both),
             (Some(every), None) => Ok(Some(Schedule::Every(every.get()))),

@@ -17,12 +17,29 @@ use crate::parse::kubernetes::velero::Installation;
 mod drill;
 mod expiry;
 
-pub(crate) const SCHEDULES: Resource =
-    Resource { group: "velero.io", version: "v1", name: "schedules", part_of: "Velero" };
-const BACKUPS: Resource = Resource { name: "backups", ..SCHEDULES };
-const LOCATIONS: Resource = Resource { name: "backupstoragelocations", ..SCHEDULES };
-const POD_VOLUME_BACKUPS: Resource = Resource { name: "podvolumebackups", ..SCHEDULES };
-const DATA_UPLOADS: Resource = Resource { version: "v2alpha1", name: "datauploads", ..SCHEDULES };
+pub(crate) const SCHEDULES: Resource = Resource {
+    group: "velero.io",
+    version: "v1",
+    name: "schedules",
+    part_of: "Velero",
+};
+const BACKUPS: Resource = Resource {
+    name: "backups",
+    ..SCHEDULES
+};
+const LOCATIONS: Resource = Resource {
+    name: "backupstoragelocations",
+    ..SCHEDULES
+};
+const POD_VOLUME_BACKUPS: Resource = Resource {
+    name: "podvolumebackups",
+    ..SCHEDULES
+};
+const DATA_UPLOADS: Resource = Resource {
+    version: "v2alpha1",
+    name: "datauploads",
+    ..SCHEDULES
+};
 
 /// The key `velero` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -34,14 +51,22 @@ pub struct Config {
 
 impl Default for Config {
     fn default() -> Self {
-        Config { namespace: "velero".to_owned(), kubeconfig: None }
+        Config {
+            namespace: "velero".to_owned(),
+            kubeconfig: None,
+        }
     }
 }
 
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
         let file = crate::memory::expiry_file(&paths.state, &paths.target);
-        Box::new(Reader { config: self.clone(), file, memory: None, volumes: Volumes::default() })
+        Box::new(Reader {
+            config: self.clone(),
+            file,
+            memory: None,
+            volumes: Volumes::default(),
+        })
     }
 
     fn kubeconfig(&self) -> Option<&SecretFile> {
@@ -65,12 +90,18 @@ struct Reader {
 impl Source for Reader {
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
         let (mut reading, mut volumes) = self.config.list()?;
-        let before = self.memory.take().map_or_else(|| self.file.load_or_default("expiries"), Ok)?;
+        let before = self
+            .memory
+            .take()
+            .map_or_else(|| self.file.load_or_default("expiries"), Ok)?;
         let memory = expiry::follow(&before, &mut reading, &mut volumes, now);
         if memory != before
             && let Err(failure) = self.file.store(&memory)
         {
-            tracing::warn!(error = chain(&failure), "cannot store when the Backups of Velero expire");
+            tracing::warn!(
+                error = chain(&failure),
+                "cannot store when the Backups of Velero expire"
+            );
         }
         (self.memory, self.volumes) = (Some(memory), volumes);
         Ok(reading)
@@ -89,7 +120,10 @@ impl Source for Config {
 
 impl Config {
     fn list(&self) -> Result<(Reading, Volumes), Failure> {
-        let namespace = Selection { namespace: Some(&self.namespace), selector: "" };
+        let namespace = Selection {
+            namespace: Some(&self.namespace),
+            selector: "",
+        };
         let (installation, claims, drills) = ask(self.kubeconfig.as_ref(), async |api| {
             let mut installation = Installation {
                 schedules: api.list(&SCHEDULES, namespace).await?,
@@ -102,19 +136,28 @@ impl Config {
                 Err(failure) if failure.kind == FailureKind::Absent => {}
                 uploads => installation.volumes.extend(uploads?),
             }
-            Ok((installation, claims::if_allowed(api, None).await?, drill::Drills::list(api, namespace).await?))
+            Ok((
+                installation,
+                claims::if_allowed(api, None).await?,
+                drill::Drills::list(api, namespace).await?,
+            ))
         })?;
         // The API server has an empty list for a namespace that does not exist.
         if installation.schedules.is_empty() && installation.locations.is_empty() {
-            let nothing =
-                Failure::new(FailureKind::Absent, "find", format!("Velero in the namespace {}", self.namespace));
-            return Err(
-                nothing.because("there is no BackupStorageLocation; `kubectl get schedules -A` shows where it is")
+            let nothing = Failure::new(
+                FailureKind::Absent,
+                "find",
+                format!("Velero in the namespace {}", self.namespace),
             );
+            return Err(nothing.because(
+                "there is no BackupStorageLocation; `kubectl get schedules -A` shows where it is",
+            ));
         }
         let (mut reading, volumes) = installation.by_volume(claims.as_deref().unwrap_or_default());
         drills.add_to(&mut reading);
-        reading.notes.extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
+        reading
+            .notes
+            .extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
         Ok((reading, volumes))
     }
 }
@@ -125,16 +168,34 @@ mod tests {
     use super::*;
 
     const LISTS: [(&str, &str); 5] = [
-        ("/schedules", include_str!("../../fixtures/kubernetes/velero-schedules.json")),
-        ("/backups", include_str!("../../fixtures/kubernetes/velero-backups.json")),
-        ("/podvolumebackups", include_str!("../../fixtures/kubernetes/velero-podvolumebackups.json")),
-        ("/datauploads", include_str!("../../fixtures/kubernetes/velero-datauploads.json")),
-        ("/backupstoragelocations", include_str!("../../fixtures/kubernetes/velero-backupstoragelocations.json")),
+        (
+            "/schedules",
+            include_str!("../../fixtures/kubernetes/velero-schedules.json"),
+        ),
+        (
+            "/backups",
+            include_str!("../../fixtures/kubernetes/velero-backups.json"),
+        ),
+        (
+            "/podvolumebackups",
+            include_str!("../../fixtures/kubernetes/velero-podvolumebackups.json"),
+        ),
+        (
+            "/datauploads",
+            include_str!("../../fixtures/kubernetes/velero-datauploads.json"),
+        ),
+        (
+            "/backupstoragelocations",
+            include_str!("../../fixtures/kubernetes/velero-backupstoragelocations.json"),
+        ),
     ];
 
     fn read(server: &ApiServer) -> Result<Reading, Failure> {
         let folder = tempfile::tempdir().unwrap();
-        let mut config = Config { kubeconfig: Some(server.kubeconfig(folder.path())), ..Config::default() };
+        let mut config = Config {
+            kubeconfig: Some(server.kubeconfig(folder.path())),
+            ..Config::default()
+        };
         config.read("2026-12-18T12:00:00Z".parse().unwrap())
     }
 
@@ -142,18 +203,32 @@ mod tests {
     fn every_list_of_the_namespace_is_read_once() {
         let server = ApiServer::with(&LISTS);
         let reading = read(&server).unwrap();
-        assert_eq!((reading.items.len(), reading.stores.len(), reading.left_out), (10, 2, None));
+        assert_eq!(
+            (reading.items.len(), reading.stores.len(), reading.left_out),
+            (10, 2, None)
+        );
         let requests = server.requests();
         assert_eq!(requests.len(), 7);
-        assert!(requests[..5].iter().all(|request| request.contains("/namespaces/velero/")), "{requests:?}");
-        assert!(requests[5].starts_with("GET /api/v1/persistentvolumeclaims?"), "{requests:?}");
+        assert!(
+            requests[..5]
+                .iter()
+                .all(|request| request.contains("/namespaces/velero/")),
+            "{requests:?}"
+        );
+        assert!(
+            requests[5].starts_with("GET /api/v1/persistentvolumeclaims?"),
+            "{requests:?}"
+        );
     }
 
     #[test]
     fn claims_that_may_not_be_listed_are_done_without() {
         let with_claims = |status: u16, body: &'static str| {
             read(&ApiServer::start(move |target| {
-                match LISTS.iter().find(|(name, _)| target.contains(&format!("{name}?"))) {
+                match LISTS
+                    .iter()
+                    .find(|(name, _)| target.contains(&format!("{name}?")))
+                {
                     Some((_, list)) => response(200, list),
                     None if target.contains("/cronjobs?") => response(403, "{}"),
                     None => response(status, body),
@@ -161,11 +236,27 @@ mod tests {
             }))
         };
         let denied = with_claims(403, "{}").unwrap();
-        assert_eq!((denied.items.len(), denied.left_out, denied.originals), (10, None, None));
-        assert!(denied.notes.iter().any(|note| note == claims::NOT_ALLOWED), "{:?}", denied.notes);
-        assert_eq!(with_claims(200, r#"{"items": []}"#).unwrap().originals, None);
+        assert_eq!(
+            (denied.items.len(), denied.left_out, denied.originals),
+            (10, None, None)
+        );
+        assert!(
+            denied.notes.iter().any(|note| note == claims::NOT_ALLOWED),
+            "{:?}",
+            denied.notes
+        );
+        assert_eq!(
+            with_claims(200, r#"{"items": []}"#).unwrap().originals,
+            None
+        );
         let one = r#"{"items": [{"metadata": {"name": "a", "namespace": "home", "creationTimestamp": "2026-11-24T06:57:02Z"}}]}"#;
-        assert!(with_claims(200, one).unwrap().originals.unwrap().contains("home/a"));
+        assert!(
+            with_claims(200, one)
+                .unwrap()
+                .originals
+                .unwrap()
+                .contains("home/a")
+        );
         // Else each claim that was deleted would be missing for one reading.
         assert_eq!(with_claims(503, "").unwrap_err().kind, FailureKind::Refused);
     }
@@ -175,9 +266,18 @@ mod tests {
         let failure = read(&ApiServer::with(&LISTS[..2])).unwrap_err();
         assert_eq!(failure.kind, FailureKind::Absent);
         let without_uploads = [LISTS[0], LISTS[1], LISTS[2], LISTS[4]];
-        assert_eq!(read(&ApiServer::with(&without_uploads)).unwrap().items.len(), 10);
+        assert_eq!(
+            read(&ApiServer::with(&without_uploads))
+                .unwrap()
+                .items
+                .len(),
+            10
+        );
         let nothing = LISTS.map(|(name, _)| (name, r#"{"items": []}"#));
         let failure = read(&ApiServer::with(&nothing)).unwrap_err();
-        assert_eq!(failure.to_string(), "find Velero in the namespace velero: absent");
+        assert_eq!(
+            failure.to_string(),
+            "find Velero in the namespace velero: absent"
+        );
     }
 }

@@ -37,18 +37,30 @@ impl Open for Config {
     }
 
     fn location(&self) -> String {
-        self.namespace.as_ref().map_or_else(|| "all namespaces".to_owned(), |name| format!("namespace {name}"))
+        self.namespace.as_ref().map_or_else(
+            || "all namespaces".to_owned(),
+            |name| format!("namespace {name}"),
+        )
     }
 }
 
 impl Source for Config {
     fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
-        let selection = Selection { namespace: self.namespace.as_deref(), selector: &self.selector };
+        let selection = Selection {
+            namespace: self.namespace.as_deref(),
+            selector: &self.selector,
+        };
         let (snapshots, claims) = ask(self.kubeconfig.as_ref(), async |api| {
-            Ok((api.list(&SNAPSHOTS, selection).await?, claims::if_allowed(api, selection.namespace).await?))
+            Ok((
+                api.list(&SNAPSHOTS, selection).await?,
+                claims::if_allowed(api, selection.namespace).await?,
+            ))
         })?;
-        let mut reading = volumesnapshots::reading_with(&snapshots, claims.as_deref().unwrap_or_default());
-        reading.notes.extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
+        let mut reading =
+            volumesnapshots::reading_with(&snapshots, claims.as_deref().unwrap_or_default());
+        reading
+            .notes
+            .extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
         Ok(reading)
     }
 }
@@ -64,15 +76,24 @@ mod tests {
         let server = ApiServer::with(&[("/namespaces/media/volumesnapshots", snapshots)]);
         let folder = tempfile::tempdir().unwrap();
         let kubeconfig = Some(server.kubeconfig(folder.path()));
-        let mut config = Config { namespace: Some("media".to_owned()), kubeconfig, ..Config::default() };
+        let mut config = Config {
+            namespace: Some("media".to_owned()),
+            kubeconfig,
+            ..Config::default()
+        };
         assert_eq!(config.read(Timestamp::UNIX_EPOCH).unwrap().items.len(), 3);
         let requests = server.requests();
         assert!(
-            requests.len() == 2 && requests[1].contains("/namespaces/media/persistentvolumeclaims?"),
+            requests.len() == 2
+                && requests[1].contains("/namespaces/media/persistentvolumeclaims?"),
             "{requests:?}"
         );
         config.namespace = None;
-        let failure = gjallarhorn_service::failure::chain(&config.read(Timestamp::UNIX_EPOCH).unwrap_err());
-        assert!(failure.contains("is the CSI snapshot controller installed there?"), "{failure}");
+        let failure =
+            gjallarhorn_service::failure::chain(&config.read(Timestamp::UNIX_EPOCH).unwrap_err());
+        assert!(
+            failure.contains("is the CSI snapshot controller installed there?"),
+            "{failure}"
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Pure: what is known of a target, from its last reading and from what was remembered before.
 //!
-//! An item that a reading lacks is in one of three states: not visible (nothing changes), removed on purpose, or lost.
+//! An item that a reading lacks is in one of three states: not visible (nothing changes), removed
+//! on purpose, or lost.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,7 +10,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::Volumes;
-use crate::model::{Backup, Comparison, Ended, Expectation, Gone, Item, Outcome, Reading, Record, Schedule, Status};
+use crate::model::{
+    Backup, Comparison, Ended, Expectation, Gone, Item, Outcome, Reading, Record, Schedule, Status,
+};
 
 mod plan;
 #[cfg(test)]
@@ -17,9 +20,11 @@ mod tests;
 
 pub(crate) use plan::Plan;
 
-/// Clocks may differ by so much. A backup that is dated further ahead does not count until that time.
+/// Clocks may differ by so much. A backup that is dated further ahead does not count until that
+/// time.
 const FAST_CLOCK: SignedDuration = SignedDuration::from_secs(600);
-/// An item that is not watched any more is listed for so long after it has left its source (seconds).
+/// An item that is not watched any more is listed for so long after it has left its source
+/// (seconds).
 const LISTED: i64 = 30 * 86_400;
 
 /// What is known of a target.
@@ -27,7 +32,8 @@ const LISTED: i64 = 30 * 86_400;
 pub(crate) struct TargetState {
     /// By item, also of those that have ended; kept over a restart.
     pub(crate) records: BTreeMap<String, Record>,
-    /// What the last reading showed of the items that are watched. Boxed, because a map of one item has room for eleven.
+    /// What the last reading showed of the items that are watched. Boxed, because a map of one item
+    /// has room for eleven.
     pub(crate) items: BTreeMap<String, Box<ItemState>>,
     pub(crate) volumes: Arc<Volumes>,
     pub(crate) unreadable: Option<u64>,
@@ -52,23 +58,39 @@ pub(crate) struct ItemState {
     pub(crate) behind: Option<u64>,
     pub(crate) verify_failed: Option<Timestamp>,
     pub(crate) problem: Option<String>,
-    /// The time of the newest backup that is dated in the future. It is left out of everything else.
+    /// The time of the newest backup that is dated in the future. It is left out of everything
+    /// else.
     pub(crate) in_future: Option<Timestamp>,
     /// Whether its source still schedules or attempts it.
     is_alive: bool,
 }
 
 impl TargetState {
-    /// A target that has not been read since the start, with what is remembered of it. One that was never read at all is
-    /// expected to have backups from now on.
-    pub(crate) fn remembered(records: BTreeMap<String, Record>, plan: &Plan, now: Timestamp) -> TargetState {
-        let mut state = TargetState { records, ..TargetState::default() };
+    /// A target that has not been read since the start, with what is remembered of it. One that was
+    /// never read at all is expected to have backups from now on.
+    pub(crate) fn remembered(
+        records: BTreeMap<String, Record>,
+        plan: &Plan,
+        now: Timestamp,
+    ) -> TargetState {
+        let mut state = TargetState {
+            records,
+            ..TargetState::default()
+        };
         // The configuration may have changed, and the source may stay away for weeks.
         let differs = |interval| matches!(plan.schedule, Some(Schedule::Every(every)) if every.as_secs() != interval);
-        for record in state.records.values_mut().filter(|record| record.is_expected() && differs(record.interval)) {
-            let item = Item { backups: record.last_good().into_iter().collect(), ..Item::default() };
+        for record in state
+            .records
+            .values_mut()
+            .filter(|record| record.is_expected() && differs(record.interval))
+        {
+            let item = Item {
+                backups: record.last_good().into_iter().collect(),
+                ..Item::default()
+            };
             let status = Status::of(&item, &plan.expectation(&item, record.since()));
-            (record.interval, record.deadline) = (status.interval.as_secs(), status.deadline.as_second());
+            (record.interval, record.deadline) =
+                (status.interval.as_secs(), status.deadline.as_second());
         }
         state.retire(plan);
         state.expect_something(plan, now);
@@ -77,48 +99,95 @@ impl TargetState {
 
     /// The items of which backups are watched.
     pub(crate) fn watched(&self) -> impl Iterator<Item = (&str, &Record)> {
-        self.records.iter().filter(|(_, record)| record.ended.is_none()).map(|(name, record)| (name.as_str(), record))
+        self.records
+            .iter()
+            .filter(|(_, record)| record.ended.is_none())
+            .map(|(name, record)| (name.as_str(), record))
     }
 
     /// The items that are only listed, and why.
     pub(crate) fn ended(&self) -> impl Iterator<Item = (&str, &Record, Ended)> {
-        self.records.iter().filter_map(|(name, record)| Some((name.as_str(), record, record.ended?)))
+        self.records
+            .iter()
+            .filter_map(|(name, record)| Some((name.as_str(), record, record.ended?)))
     }
 
-    /// When the exporter or a verification last read data of an item and found it intact, in seconds since 1970.
+    /// When the exporter or a verification last read data of an item and found it intact, in
+    /// seconds since 1970.
     pub(crate) fn last_read_back(&self, item: &str) -> Option<i64> {
-        let sampled = self.read_back.as_ref().and_then(|read_back| read_back.sampled.get(item)).copied();
-        sampled.max(self.items.get(item).and_then(|item| item.verified).map(Timestamp::as_second))
+        let sampled = self
+            .read_back
+            .as_ref()
+            .and_then(|read_back| read_back.sampled.get(item))
+            .copied();
+        sampled.max(
+            self.items
+                .get(item)
+                .and_then(|item| item.verified)
+                .map(Timestamp::as_second),
+        )
     }
 
     /// Whether reading back has found damage.
     pub(crate) fn is_damaged(&self) -> bool {
-        self.read_back.as_ref().is_some_and(|read_back| read_back.is_damaged() == Some(true))
+        self.read_back
+            .as_ref()
+            .is_some_and(|read_back| read_back.is_damaged() == Some(true))
     }
 
     /// Whether a good backup of anything is known.
     pub(crate) fn has_backups(&self) -> bool {
-        self.watched().any(|(_, record)| record.last_success.is_some())
+        self.watched()
+            .any(|(_, record)| record.last_success.is_some())
     }
 
     /// Whether it has a good backup of everything, and none is overdue.
     pub(crate) fn is_fresh(&self, now: Timestamp) -> bool {
-        let mut expected = self.watched().map(|(_, record)| record).filter(|record| record.is_expected()).peekable();
+        let mut expected = self
+            .watched()
+            .map(|(_, record)| record)
+            .filter(|record| record.is_expected())
+            .peekable();
         let is_fresh = |record: &Record| {
-            record.last_success.is_some() && now.as_second() <= record.deadline && record.parts.is_whole()
+            record.last_success.is_some()
+                && now.as_second() <= record.deadline
+                && record.parts.is_whole()
         };
         expected.peek().is_some() && self.volumes.expired.is_empty() && expected.all(is_fresh)
     }
 
     /// Takes over the volumes of a reading, and gives each copy the times of its schedule.
-    pub(crate) fn read_volumes(&mut self, mut volumes: Volumes, reading: &Reading, plan: &Plan, now: Timestamp) {
+    pub(crate) fn read_volumes(
+        &mut self,
+        mut volumes: Volumes,
+        reading: &Reading,
+        plan: &Plan,
+        now: Timestamp,
+    ) {
         for copy in volumes.copies.values_mut().flatten() {
-            let Some(item) = reading.items.get(&copy.item) else { continue };
+            let Some(item) = reading.items.get(&copy.item) else {
+                continue;
+            };
             let expected = plan.expectation(item, copy.backup.data_time());
-            copy.next = expected.schedule.next_after(expected.since).filter(|_| !item.paused);
+            copy.next = expected
+                .schedule
+                .next_after(expected.since)
+                .filter(|_| !item.paused);
             if !copy.backup.is_good() && copy.backup.finished.duration_since(now) <= FAST_CLOCK {
-                let alone = Backup { started: copy.backup.started, ..Backup::new(copy.backup.finished, Outcome::Ok) };
-                copy.deadline = Some(Status::of(&Item { backups: vec![alone], ..Item::default() }, &expected).deadline);
+                let alone = Backup {
+                    started: copy.backup.started,
+                    ..Backup::new(copy.backup.finished, Outcome::Ok)
+                };
+                copy.deadline = Some(
+                    Status::of(
+                        &Item {
+                            backups: vec![alone],
+                            ..Item::default()
+                        },
+                        &expected,
+                    )
+                    .deadline,
+                );
             }
         }
         self.volumes = Arc::new(volumes);
@@ -135,35 +204,63 @@ impl TargetState {
             items.insert(String::new(), Item::default());
         }
         for (name, item) in items {
-            let record = self.records.entry(name.clone()).or_insert_with(|| Record::new(now));
-            self.items.insert(name, Box::new(ItemState::read(item, record, &reading, plan, now)));
+            let record = self
+                .records
+                .entry(name.clone())
+                .or_insert_with(|| Record::new(now));
+            self.items.insert(
+                name,
+                Box::new(ItemState::read(item, record, &reading, plan, now)),
+            );
         }
-        self.records.retain(|name, _| self.items.contains_key(name) || !reading.replaced.contains(name));
+        self.records
+            .retain(|name, _| self.items.contains_key(name) || !reading.replaced.contains(name));
         self.miss(&reading, now);
         self.retire(plan);
         self.forget(plan, now);
-        self.items.retain(|name, _| self.records.get(name).is_some_and(|record| record.ended.is_none()));
+        self.items.retain(|name, _| {
+            self.records
+                .get(name)
+                .is_some_and(|record| record.ended.is_none())
+        });
         self.expect_something(plan, now);
-        let Reading { unreadable, stale_locks, free_bytes, stores, incomplete, notes, .. } = reading;
-        (self.unreadable, self.stale_locks, self.free_bytes) = (unreadable, stale_locks, free_bytes);
+        let Reading {
+            unreadable,
+            stale_locks,
+            free_bytes,
+            stores,
+            incomplete,
+            notes,
+            ..
+        } = reading;
+        (self.unreadable, self.stale_locks, self.free_bytes) =
+            (unreadable, stale_locks, free_bytes);
         (self.stores, self.incomplete, self.notes) = (stores, incomplete, notes);
     }
 
     /// Notes the items that the source does not have any more.
     fn miss(&mut self, reading: &Reading, now: Timestamp) {
-        // Nobody misses what was made by hand. The item without a name gives way to the first one that has a name.
+        // Nobody misses what was made by hand. The item without a name gives way to the first one
+        // that has a name.
         let has_names = self.items.keys().any(|name| !name.is_empty());
         self.records.retain(|name, record| {
-            self.items.contains_key(name) || (record.is_expected() && !(name.is_empty() && has_names))
+            self.items.contains_key(name)
+                || (record.is_expected() && !(name.is_empty() && has_names))
         });
         // What is missing may be in a backup that cannot be read at this moment.
         if !is_whole(reading) || reading.unreadable.unwrap_or(0) > 0 {
             return;
         }
-        for (name, record) in self.records.iter_mut().filter(|(name, _)| !self.items.contains_key(*name)) {
+        for (name, record) in self
+            .records
+            .iter_mut()
+            .filter(|(name, _)| !self.items.contains_key(*name))
+        {
             match &reading.gone {
                 // Nothing is lost of one that never had a backup.
-                Gone::Removed { except } if !except.contains(name) || record.last_success.is_none() => {
+                Gone::Removed { except }
+                    if !except.contains(name) || record.last_success.is_none() =>
+                {
                     record.removed(now)
                 }
                 _ if record.ended.is_some() => record.removed(now),
@@ -180,32 +277,53 @@ impl TargetState {
                 Some(Ended::Retired) if record.absent_since.is_none() => record.ended = None,
                 _ => {}
             }
-            let (since, newest) = (plan.usual_since.map(Timestamp::as_second), record.parts.newest);
-            record
-                .parts
-                .all
-                .retain(|name, part| part.last >= newest || (Some(part.last) >= since && !plan.is_retired(name)));
+            let (since, newest) = (
+                plan.usual_since.map(Timestamp::as_second),
+                record.parts.newest,
+            );
+            record.parts.all.retain(|name, part| {
+                part.last >= newest || (Some(part.last) >= since && !plan.is_retired(name))
+            });
         }
     }
 
     /// Ends the items that have been dead for long, and drops those that were listed long enough.
     fn forget(&mut self, plan: &Plan, now: Timestamp) {
-        let newest = self.watched().max_by_key(|(_, record)| record.last_success).map(|(name, _)| name.to_owned());
-        for (name, record) in self.records.iter_mut().filter(|(_, record)| record.ended.is_none()) {
-            let is_kept = newest.as_ref() == Some(name) || self.items.get(name).is_some_and(|item| item.is_alive);
+        let newest = self
+            .watched()
+            .max_by_key(|(_, record)| record.last_success)
+            .map(|(name, _)| name.to_owned());
+        for (name, record) in self
+            .records
+            .iter_mut()
+            .filter(|(_, record)| record.ended.is_none())
+        {
+            let is_kept = newest.as_ref() == Some(name)
+                || self.items.get(name).is_some_and(|item| item.is_alive);
             if !is_kept && record.is_forgotten(plan.forget_after, now) {
-                (record.ended, record.absent_since) = (Some(Ended::Old), record.absent_since.map(|_| now.as_second()));
+                (record.ended, record.absent_since) = (
+                    Some(Ended::Old),
+                    record.absent_since.map(|_| now.as_second()),
+                );
             }
         }
         let is_listed = |since: i64| now.as_second().saturating_sub(since) <= LISTED;
-        self.records.retain(|_, record| record.ended.is_none() || record.absent_since.is_none_or(is_listed));
+        self.records.retain(|_, record| {
+            record.ended.is_none() || record.absent_since.is_none_or(is_listed)
+        });
     }
 
     /// A target without items has one without a name, so that it becomes late.
     fn expect_something(&mut self, plan: &Plan, now: Timestamp) {
         if self.watched().next().is_none() {
             let mut record = Record::new(now);
-            record.update(&Status::of(&Item::default(), &plan.expectation(&Item::default(), record.since())), now);
+            record.update(
+                &Status::of(
+                    &Item::default(),
+                    &plan.expectation(&Item::default(), record.since()),
+                ),
+                now,
+            );
             self.records.insert(String::new(), record);
         }
     }
@@ -213,15 +331,28 @@ impl TargetState {
 
 impl ItemState {
     /// Judges an item of a reading, and brings its record up to date.
-    fn read(mut item: Item, record: &mut Record, reading: &Reading, plan: &Plan, now: Timestamp) -> ItemState {
+    fn read(
+        mut item: Item,
+        record: &mut Record,
+        reading: &Reading,
+        plan: &Plan,
+        now: Timestamp,
+    ) -> ItemState {
         let has_backups = !item.backups.is_empty();
         let in_future = take_future_backups(&mut item, record, now);
-        let is_listed = item.backups.iter().any(|backup| Some(backup.finished.as_second()) == record.last_success);
+        let is_listed = item
+            .backups
+            .iter()
+            .any(|backup| Some(backup.finished.as_second()) == record.last_success);
         let expected = plan.expectation(&item, record.since());
-        let comparison = Comparison { remembered: record.baseline, since: plan.usual_since };
+        let comparison = Comparison {
+            remembered: record.baseline,
+            since: plan.usual_since,
+        };
         let (mut status, good) = Status::compared(&item, &expected, &comparison);
         learn_parts(record, good, plan);
-        // Some sources name only the newest backup, or drop old runs. A good one that was seen earlier still counts.
+        // Some sources name only the newest backup, or drop old runs. A good one that was seen
+        // earlier still counts.
         let counts = item.is_runs || (item.is_excerpt && has_backups && status.last_good.is_none());
         if counts
             && !is_listed
@@ -238,10 +369,14 @@ impl ItemState {
         record.is_checked = true;
         if let Some(originals) = &reading.originals {
             let newest = record.parts.newest;
-            record.parts.all.retain(|name, part| part.last >= newest || !part.is_listed || originals.contains(name));
+            record.parts.all.retain(|name, part| {
+                part.last >= newest || !part.is_listed || originals.contains(name)
+            });
         }
         ItemState {
-            run_deadline: item.running_since.and_then(|since| plan.run_deadline(since, &status)),
+            run_deadline: item
+                .running_since
+                .and_then(|since| plan.run_deadline(since, &status)),
             is_alive: is_alive(&item, &status, plan, now),
             status,
             paused: item.paused,
@@ -255,18 +390,28 @@ impl ItemState {
     }
 }
 
-/// Removes the backups that are dated ahead, which would hide that later ones are missing. Returns the latest of their times.
+/// Removes the backups that are dated ahead, which would hide that later ones are missing. Returns
+/// the latest of their times.
 fn take_future_backups(item: &mut Item, record: &Record, now: Timestamp) -> Option<Timestamp> {
     // If a backup was good before, the clock here is behind.
-    let limit = record.last_good().map(|last| last.finished).max(now.checked_add(FAST_CLOCK).ok());
-    let ahead = item.backups.extract_if(.., |backup| Some(backup.finished) > limit);
+    let limit = record
+        .last_good()
+        .map(|last| last.finished)
+        .max(now.checked_add(FAST_CLOCK).ok());
+    let ahead = item
+        .backups
+        .extract_if(.., |backup| Some(backup.finished) > limit);
     ahead.map(|backup| backup.finished).max()
 }
 
-/// Notes which parts the good backups since `usual-since` have. The newest backup counts even if it is older.
+/// Notes which parts the good backups since `usual-since` have. The newest backup counts even if it
+/// is older.
 fn learn_parts(record: &mut Record, mut good: Vec<&Backup>, plan: &Plan) {
     if let Some(since) = plan.usual_since {
-        record.parts.all.retain(|_, part| part.last >= since.as_second());
+        record
+            .parts
+            .all
+            .retain(|_, part| part.last >= since.as_second());
         let older = good.partition_point(|backup| backup.finished < since);
         good.drain(..older.min(good.len().saturating_sub(1)));
     }
@@ -275,21 +420,51 @@ fn learn_parts(record: &mut Record, mut good: Vec<&Backup>, plan: &Plan) {
 
 /// Counts a good backup that the source no longer lists, unless the source has a newer one.
 fn with_remembered(mut status: Status, old: Backup, expected: &Expectation) -> Status {
-    if status.last_good.as_ref().is_some_and(|good| good.finished >= old.finished) {
+    if status
+        .last_good
+        .as_ref()
+        .is_some_and(|good| good.finished >= old.finished)
+    {
         return status;
     }
-    let Status { last_good, last, deadline, .. } =
-        Status::of(&Item { backups: vec![old], ..Item::default() }, expected);
-    let last = status.last.take().into_iter().chain(last).max_by_key(|last| last.finished);
-    Status { last_good, last, deadline, ..status }
+    let Status {
+        last_good,
+        last,
+        deadline,
+        ..
+    } = Status::of(
+        &Item {
+            backups: vec![old],
+            ..Item::default()
+        },
+        expected,
+    );
+    let last = status
+        .last
+        .take()
+        .into_iter()
+        .chain(last)
+        .max_by_key(|last| last.finished);
+    Status {
+        last_good,
+        last,
+        deadline,
+        ..status
+    }
 }
 
 /// Whether the source still schedules an item, or has attempted it within `forget-after`.
 fn is_alive(item: &Item, status: &Status, plan: &Plan, now: Timestamp) -> bool {
-    let last_attempt = status.last.as_ref().map(|last| last.finished).max(item.running_since);
+    let last_attempt = status
+        .last
+        .as_ref()
+        .map(|last| last.finished)
+        .max(item.running_since);
     match (&item.schedule, last_attempt) {
         (Some(schedule), _) if *schedule != Schedule::Unscheduled => true,
-        (_, Some(attempt)) => attempt.checked_add(plan.forget_after).is_ok_and(|end| end >= now),
+        (_, Some(attempt)) => attempt
+            .checked_add(plan.forget_after)
+            .is_ok_and(|end| end >= now),
         (_, None) => false,
     }
 }

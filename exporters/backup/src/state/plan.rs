@@ -18,7 +18,8 @@ pub(crate) struct Plan {
     pub(crate) grace: Option<Duration>,
     /// How long a backup may run.
     pub(crate) max_runtime: Option<Duration>,
-    /// An item without new backups is forgotten after this time, unless it is the only one or its source still tries.
+    /// An item without new backups is forgotten after this time, unless it is the only one or its
+    /// source still tries.
     pub(crate) forget_after: Duration,
     /// Patterns of items and parts that are gone for good.
     pub(crate) retired: Vec<String>,
@@ -37,15 +38,24 @@ impl Plan {
             (Some(schedule), _) | (None, Some(schedule)) => schedule,
             (None, None) => &self.default,
         };
-        let grace = self.grace.or_else(|| schedule.interval(since).map(|interval| interval / 3));
-        Expectation { schedule: schedule.clone(), grace: grace.unwrap_or_default(), since }
+        let grace = self
+            .grace
+            .or_else(|| schedule.interval(since).map(|interval| interval / 3));
+        Expectation {
+            schedule: schedule.clone(),
+            grace: grace.unwrap_or_default(),
+            since,
+        }
     }
 
-    /// When a backup that has been running since then has taken too long. Without a limit in the configuration, three times the
-    /// usual duration and the grace time are too long. Nobody can tell as long as nothing is usual.
+    /// When a backup that has been running since then has taken too long. Without a limit in the
+    /// configuration, three times the usual duration and the grace time are too long. Nobody can
+    /// tell as long as nothing is usual.
     pub(super) fn run_deadline(&self, since: Timestamp, status: &Status) -> Option<Timestamp> {
         let grace = self.grace.unwrap_or(status.interval / 3);
-        let longest = self.max_runtime.or_else(|| status.usual.duration?.checked_mul(3)?.checked_add(grace))?;
+        let longest = self
+            .max_runtime
+            .or_else(|| status.usual.duration?.checked_mul(3)?.checked_add(grace))?;
         since.checked_add(longest).ok()
     }
 }

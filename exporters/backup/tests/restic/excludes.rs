@@ -4,7 +4,15 @@ use gjallarhorn_role_backup::model::Excludes;
 
 use super::*;
 
-const FOLDERS: [&str; 7] = ["", "/media", "/media/photos", "/media/photos/2026", "/media/a b", "/.cache", "/db[1]/x"];
+const FOLDERS: [&str; 7] = [
+    "",
+    "/media",
+    "/media/photos",
+    "/media/photos/2026",
+    "/media/a b",
+    "/.cache",
+    "/db[1]/x",
+];
 
 /// `ROOT` is the folder that is backed up.
 const PATTERNS: [&[&str]; 24] = [
@@ -47,16 +55,45 @@ fn a_folder_is_left_out_if_restic_stores_no_file_of_it() {
     }
     let mut told = 0;
     for (patterns, suite) in PATTERNS.iter().zip([NEW, OLD].iter().cycle()) {
-        let patterns: Vec<String> = patterns.iter().map(|pattern| pattern.replace("ROOT", &root)).collect();
+        let patterns: Vec<String> = patterns
+            .iter()
+            .map(|pattern| pattern.replace("ROOT", &root))
+            .collect();
         let mut backup = Command::new(checkout().join("tests/rig/restic/restic.sh"));
-        backup.args([suite, "--no-cache", "--repo", "r", "backup", "--dry-run", "-vv", &root]);
-        backup.args(patterns.iter().map(|pattern| format!("--exclude={pattern}")));
-        let output = backup.current_dir(repository.0.path()).env("RESTIC_PASSWORD", PASSWORD).output().unwrap();
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        backup.args([
+            suite,
+            "--no-cache",
+            "--repo",
+            "r",
+            "backup",
+            "--dry-run",
+            "-vv",
+            &root,
+        ]);
+        backup.args(
+            patterns
+                .iter()
+                .map(|pattern| format!("--exclude={pattern}")),
+        );
+        let output = backup
+            .current_dir(repository.0.path())
+            .env("RESTIC_PASSWORD", PASSWORD)
+            .output()
+            .unwrap();
+        assert!(
+            output.status.success(),
+            "{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
         let log = String::from_utf8(output.stdout).unwrap();
-        let excludes = Excludes { patterns, ..Excludes::default() };
+        let excludes = Excludes {
+            patterns,
+            ..Excludes::default()
+        };
         for path in FOLDERS.map(|folder| format!("{root}{folder}")) {
-            let is_stored = log.lines().any(|line| line.contains(&format!("{path}/")) && line.contains("/file,"));
+            let is_stored = log
+                .lines()
+                .any(|line| line.contains(&format!("{path}/")) && line.contains("/file,"));
             if let Some(is_left_out) = excludes.leave_out(&root, &path) {
                 assert_eq!(is_left_out, !is_stored, "{path} with {excludes:?}\n{log}");
                 told += 1;

@@ -28,7 +28,12 @@ struct Label {
 pub(super) fn write(chapters: &[Chapter]) -> String {
     let families: Vec<Family> = chapters
         .iter()
-        .flat_map(|chapter| chapter.table.iter().map(|definition| Family::of(chapter.name, definition)))
+        .flat_map(|chapter| {
+            chapter
+                .table
+                .iter()
+                .map(|definition| Family::of(chapter.name, definition))
+        })
         .collect();
     // Serializing strings cannot fail.
     let mut text = serde_json::to_string_pretty(&families).unwrap_or_default();
@@ -47,7 +52,10 @@ impl Family {
             labels: definition
                 .labels
                 .iter()
-                .map(|label| Label { name: label.name, values: values(label.allowed) })
+                .map(|label| Label {
+                    name: label.name,
+                    values: values(label.allowed),
+                })
                 .collect(),
         }
     }

@@ -1,4 +1,5 @@
-//! The list of metrics as the page `docs/metrics.md`: a chapter for each role, with the possible values of labels.
+//! The list of metrics as the page `docs/metrics.md`: a chapter for each role, with the possible
+//! values of labels.
 
 use std::fmt::Write as _;
 
@@ -38,14 +39,23 @@ pub(super) fn write(chapters: &[Chapter]) -> String {
 }
 
 fn labels(family: &Definition) -> String {
-    family.labels.iter().map(|label| format!("`{}`", label.name)).collect::<Vec<_>>().join(", ")
+    family
+        .labels
+        .iter()
+        .map(|label| format!("`{}`", label.name))
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 /// The lists of label values, each with the metrics that use it.
 fn label_values(chapter: &Chapter) -> String {
     let mut lists: Vec<(&Label, Vec<&str>)> = Vec::new();
     for family in chapter.table {
-        for label in family.labels.iter().filter(|label| values(label.allowed).is_some()) {
+        for label in family
+            .labels
+            .iter()
+            .filter(|label| values(label.allowed).is_some())
+        {
             match lists.iter_mut().find(|(known, _)| *known == label) {
                 Some((_, users)) => users.push(family.name),
                 None => lists.push((label, vec![family.name])),
@@ -55,7 +65,12 @@ fn label_values(chapter: &Chapter) -> String {
     let mut out = String::new();
     for (label, users) in lists {
         let values = values(label.allowed).unwrap_or_default().join("`, `");
-        let _ = write!(out, "\n`{}` of `{}`: `{values}`.\n", label.name, users.join("`, `"));
+        let _ = write!(
+            out,
+            "\n`{}` of `{}`: `{values}`.\n",
+            label.name,
+            users.join("`, `")
+        );
     }
     out
 }

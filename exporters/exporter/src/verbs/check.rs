@@ -1,4 +1,5 @@
-//! `check`: checks the configuration file, and whether every expected role finds something on this machine.
+//! `check`: checks the configuration file, and whether every expected role finds something on this
+//! machine.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -19,7 +20,11 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     let unreadable = loaded.as_ref().err().map(|failure| chain(failure));
     let seen = loaded.unwrap_or_else(|_| SeenRoles::none(&paths.state));
     let candidates = selection::candidates(options, &settings, paths, &seen);
-    let verdict = if candidates.iter().any(Candidate::is_over_limit) { "is over a limit" } else { "is good" };
+    let verdict = if candidates.iter().any(Candidate::is_over_limit) {
+        "is over a limit"
+    } else {
+        "is good"
+    };
     let mut text = match options.config_file() {
         Some(file) => format!("configuration: {} {verdict}\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),
@@ -32,7 +37,9 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
         well &= candidate.found.is_ok() || !candidate.runs();
         let _ = writeln!(text, "{}", discover::line(&candidate));
         if candidate.kind.name == gjallarhorn_role_backup::role::NAME {
-            for mistake in gjallarhorn_role_backup::exporter::missing_originals(&settings.backup, &paths.root) {
+            for mistake in
+                gjallarhorn_role_backup::exporter::missing_originals(&settings.backup, &paths.root)
+            {
                 well = false;
                 let _ = writeln!(text, "  {mistake}");
             }
@@ -40,11 +47,19 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     }
     let _ = writeln!(text, "state: {}", state_folder(&paths.state));
     print(&text)?;
-    Ok(if well { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
+    Ok(if well {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::from(FAILED)
+    })
 }
 
 /// The state folder, and whether it exists. `check` does not create it.
 fn state_folder(folder: &Path) -> String {
-    let note = if folder.is_dir() { "" } else { " will be created at the first start" };
+    let note = if folder.is_dir() {
+        ""
+    } else {
+        " will be created at the first start"
+    };
     format!("{}{note}", folder.display())
 }

@@ -13,14 +13,20 @@ use crate::registry;
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 
-const BACKUPS: &str = "\nNo backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n";
+const BACKUPS: &str =
+    "\nNo backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n";
 
-pub(super) fn run(options: &Options, paths: &Paths, role: Option<&str>) -> anyhow::Result<ExitCode> {
+pub(super) fn run(
+    options: &Options,
+    paths: &Paths,
+    role: Option<&str>,
+) -> anyhow::Result<ExitCode> {
     let mut options = options.clone();
     options.roles.extend(role.map(str::to_owned));
     let settings = assembly::settings(&options)?;
     if let [role] = options.roles.as_slice()
-        && let Some(text) = registry::by_name(role).and_then(|kind| (kind.propose)(&settings, paths))
+        && let Some(text) =
+            registry::by_name(role).and_then(|kind| (kind.propose)(&settings, paths))
     {
         print(&text)?;
         return Ok(ExitCode::SUCCESS);
@@ -44,9 +50,14 @@ pub(super) fn line(candidate: &Candidate) -> String {
         Ok(found) => format!("{name}: {found}"),
         Err(_) if !candidate.runs() => format!("{name}: nothing on this machine"),
         Err(failure) if candidate.finds_nothing() => {
-            format!("{name}: expected on this machine but not found ({})", chain(failure))
+            format!(
+                "{name}: expected on this machine but not found ({})",
+                chain(failure)
+            )
         }
-        Err(failure) if candidate.is_over_limit() => format!("{name}: over a limit ({})", chain(failure)),
+        Err(failure) if candidate.is_over_limit() => {
+            format!("{name}: over a limit ({})", chain(failure))
+        }
         Err(failure) => format!("{name}: cannot check ({})", chain(failure)),
     }
 }

@@ -1,5 +1,5 @@
-//! `explain`: prints the values of a role, their sources and age, and the alerts that use them. The running service shows the
-//! same text at `/explain/ROLE`.
+//! `explain`: prints the values of a role, their sources and age, and the alerts that use them. The
+//! running service shows the same text at `/explain/ROLE`.
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,13 +18,22 @@ use crate::registry::{Kind, ROLES};
 
 /// How long to wait for the sources.
 const BUDGET: Duration = Duration::from_secs(5);
-/// How long to wait for the first reading of all sources, if no service is running. A source that hangs is explained as such.
+/// How long to wait for the first reading of all sources, if no service is running. A source that
+/// hangs is explained as such.
 const FIRST_READING: Duration = Duration::from_secs(20);
 
-pub(super) fn run(options: &Options, paths: &Paths, role: Option<&str>) -> anyhow::Result<ExitCode> {
+pub(super) fn run(
+    options: &Options,
+    paths: &Paths,
+    role: Option<&str>,
+) -> anyhow::Result<ExitCode> {
     let mut options = options.clone();
     options.roles.extend(role.map(str::to_owned));
-    let response = if paths.root == Path::new("/") { ask_running(&options) } else { None };
+    let response = if paths.root == Path::new("/") {
+        ask_running(&options)
+    } else {
+        None
+    };
     match response.map_or_else(|| read_once(&options, paths), |text| Ok(Some(text)))? {
         Some(text) => {
             print(&text)?;
@@ -37,10 +46,13 @@ pub(super) fn run(options: &Options, paths: &Paths, role: Option<&str>) -> anyho
     }
 }
 
-/// The text of the running service: the one at the given address, otherwise one at the default ports.
+/// The text of the running service: the one at the given address, otherwise one at the default
+/// ports.
 fn ask_running(options: &Options) -> Option<String> {
     let addresses = running::addresses(options);
-    let wanted = |kind: &&Kind| options.roles.is_empty() || options.roles.iter().any(|role| role == kind.name);
+    let wanted = |kind: &&Kind| {
+        options.roles.is_empty() || options.roles.iter().any(|role| role == kind.name)
+    };
     let ask = |kind: &Kind| {
         let path = format!("/explain/{}", kind.name);
         addresses
@@ -48,12 +60,20 @@ fn ask_running(options: &Options) -> Option<String> {
             .filter_map(|address| running::ask(options, address, &path))
             .find(|response| response.status == 200)
     };
-    let texts: Vec<String> = ROLES.iter().filter(wanted).filter_map(ask).map(|response| from(&response)).collect();
+    let texts: Vec<String> = ROLES
+        .iter()
+        .filter(wanted)
+        .filter_map(ask)
+        .map(|response| from(&response))
+        .collect();
     (!texts.is_empty()).then(|| texts.join("\n"))
 }
 
 fn from(response: &Response) -> String {
-    format!("(from the service at {})\n\n{}", response.address, response.body)
+    format!(
+        "(from the service at {})\n\n{}",
+        response.address, response.body
+    )
 }
 
 /// Reads all sources once, if no service is running; `None` if no role finds anything.

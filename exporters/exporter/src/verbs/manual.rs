@@ -10,7 +10,12 @@ use crate::cli::Cli;
 
 pub(super) fn completions(shell: Shell) -> anyhow::Result<ExitCode> {
     let mut text = Vec::new();
-    clap_complete::generate(shell, &mut Cli::command(), "gjallarhorn-exporter", &mut text);
+    clap_complete::generate(
+        shell,
+        &mut Cli::command(),
+        "gjallarhorn-exporter",
+        &mut text,
+    );
     print(&String::from_utf8_lossy(&text))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -1,5 +1,5 @@
-//! `once`: reads every source once and prints the metrics, or writes them to a file for the textfile collector of
-//! node_exporter.
+//! `once`: reads every source once and prints the metrics, or writes them to a file for the
+//! textfile collector of node_exporter.
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,7 +18,11 @@ use crate::paths::Paths;
 /// How long to wait for the polls that run at a scrape.
 const BUDGET: Duration = Duration::from_secs(5);
 
-pub(super) fn run(options: &Options, paths: &Paths, output: Option<&Path>) -> anyhow::Result<ExitCode> {
+pub(super) fn run(
+    options: &Options,
+    paths: &Paths,
+    output: Option<&Path>,
+) -> anyhow::Result<ExitCode> {
     let Assembly { health, roles, .. } = assembly::assemble(options, paths)?;
     let page = runtime::block_on(async move {
         let roles = Roles::start(roles, &health)?;
@@ -27,9 +31,8 @@ pub(super) fn run(options: &Options, paths: &Paths, output: Option<&Path>) -> an
     })?;
     match output {
         None => print(&page)?,
-        Some(file) => {
-            whole_file::replace(file, &page, Access::Usual).with_context(|| format!("write {}", file.display()))?
-        }
+        Some(file) => whole_file::replace(file, &page, Access::Usual)
+            .with_context(|| format!("write {}", file.display()))?,
     }
     Ok(ExitCode::SUCCESS)
 }

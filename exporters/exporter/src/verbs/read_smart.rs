@@ -31,22 +31,32 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: SmartFlags) -> anyhow
         geteuid().is_root() || paths.root != Path::new("/"),
         "only root may ask the disks. Run: sudo systemctl start gjallarhorn-smart"
     );
-    print(&format!("{}\n", timer::run(&settings.smart, &settings.zfs.bays, &paths.root)?))?;
+    print(&format!(
+        "{}\n",
+        timer::run(&settings.smart, &settings.zfs.bays, &paths.root)?
+    ))?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// The image has no smartctl, so that of the host is used.
 fn in_container(settings: &Settings, root: &Path) -> anyhow::Result<ExitCode> {
-    chroot(root).and_then(|()| chdir("/")).with_context(|| format!("cannot change into {}", root.display()))?;
+    chroot(root)
+        .and_then(|()| chdir("/"))
+        .with_context(|| format!("cannot change into {}", root.display()))?;
     // The first process of a container ignores the signals that it does not wait for.
     let ends: SigSet = [Signal::SIGTERM, Signal::SIGINT].into_iter().collect();
     ends.thread_block()?;
     let (sender, ended) = mpsc::channel();
-    thread::Builder::new().name("signals".to_owned()).spawn(move || sender.send(ends.wait()))?;
+    thread::Builder::new()
+        .name("signals".to_owned())
+        .spawn(move || sender.send(ends.wait()))?;
     loop {
         match timer::run(&settings.smart, &settings.zfs.bays, Path::new("/")) {
             Ok(summary) => print(&format!("{summary}\n"))?,
-            Err(failure) => tracing::error!(error = chain(&failure), "cannot read the health of the disks"),
+            Err(failure) => tracing::error!(
+                error = chain(&failure),
+                "cannot read the health of the disks"
+            ),
         }
         if ended.recv_timeout(INTERVAL) != Err(RecvTimeoutError::Timeout) {
             return Ok(ExitCode::SUCCESS);

@@ -23,15 +23,27 @@ use crate::registry::Settings;
 const DEADLINE: Duration = Duration::from_secs(60);
 
 pub(super) fn run(options: &Options, paths: &Paths, file: &Path) -> anyhow::Result<ExitCode> {
-    if let Some(role) = options.roles.iter().find(|role| !ROLES.contains(&role.as_str())) {
-        bail!("the role {role} cannot be recorded, only {}", ROLES.join(", "));
+    if let Some(role) = options
+        .roles
+        .iter()
+        .find(|role| !ROLES.contains(&role.as_str()))
+    {
+        bail!(
+            "the role {role} cannot be recorded, only {}",
+            ROLES.join(", ")
+        );
     }
     let (settings, recording) = (assembly::settings(options)?, Arc::new(Recording::default()));
     // The locks in the state folder belong to the running service.
     let state = tempfile::tempdir().context("create a temporary directory")?;
-    let paths = Paths { state: state.path().to_owned(), ..paths.clone() };
+    let paths = Paths {
+        state: state.path().to_owned(),
+        ..paths.clone()
+    };
     let mut about = String::new();
-    for role in ROLES.into_iter().filter(|role| options.roles.is_empty() || options.roles.iter().any(|one| one == role))
+    for role in ROLES
+        .into_iter()
+        .filter(|role| options.roles.is_empty() || options.roles.iter().any(|one| one == role))
     {
         let before = recording.entries().len();
         record(role, &settings, &paths, &recording)?;
@@ -42,11 +54,18 @@ pub(super) fn run(options: &Options, paths: &Paths, file: &Path) -> anyhow::Resu
     if about.is_empty() {
         bail!("there is nothing to record below {}", paths.root.display());
     }
-    let gaps: String = recording.gaps().iter().map(|gap| format!("  {gap}\n")).collect();
+    let gaps: String = recording
+        .gaps()
+        .iter()
+        .map(|gap| format!("  {gap}\n"))
+        .collect();
     if !gaps.is_empty() {
         about += &format!("It lacks what could not be read:\n{gaps}");
     }
-    recording.file(SOURCE, format!("Recorded by gjallarhorn-exporter {VERSION}. It has:\n{about}"));
+    recording.file(
+        SOURCE,
+        format!("Recorded by gjallarhorn-exporter {VERSION}. It has:\n{about}"),
+    );
     write(&recording, file).with_context(|| format!("write {}", file.display()))?;
     let file = file.display();
     print(&format!(
@@ -61,7 +80,9 @@ fn content(role: &str) -> &'static str {
         "zfs" => {
             "the status of each pool, with its comment, the host's name and id, and the names and serial numbers of its disks"
         }
-        "pi" => "the model, the sensors and the answers of the firmware, without the board's serial number",
+        "pi" => {
+            "the model, the sensors and the answers of the firmware, without the board's serial number"
+        }
         _ => {
             "the names of the host and of its units, and the settings for swap, without other settings, arguments or the machine-id"
         }
@@ -69,19 +90,44 @@ fn content(role: &str) -> &'static str {
 }
 
 /// Records one role on a thread of its own, because a sensor or a disk may hang.
-fn record(role: &'static str, settings: &Settings, paths: &Paths, recording: &Arc<Recording>) -> Result<(), Failure> {
-    let (settings, Paths { root, state }, shared) = (settings.clone(), paths.clone(), Arc::clone(recording));
+fn record(
+    role: &'static str,
+    settings: &Settings,
+    paths: &Paths,
+    recording: &Arc<Recording>,
+) -> Result<(), Failure> {
+    let (settings, Paths { root, state }, shared) =
+        (settings.clone(), paths.clone(), Arc::clone(recording));
     let work = move |_| match role {
-        "zfs" => _ = shared.value(gjallarhorn_role_zfs::record::record(&settings.zfs, &root, &state, &shared)),
-        "pi" => _ = shared.value(gjallarhorn_role_pi::record::record(&settings.pi, &root, &state, &shared)),
+        "zfs" => {
+            _ = shared.value(gjallarhorn_role_zfs::record::record(
+                &settings.zfs,
+                &root,
+                &state,
+                &shared,
+            ))
+        }
+        "pi" => {
+            _ = shared.value(gjallarhorn_role_pi::record::record(
+                &settings.pi,
+                &root,
+                &state,
+                &shared,
+            ))
+        }
         _ => gjallarhorn_role_node::record::record(&root, &shared),
     };
     runtime::block_on(async {
         let worker = Worker::start("record", work);
-        let worker = worker.map_err(|error| Failure::new(FailureKind::Refused, "start", "a thread").because(error))?;
+        let worker = worker.map_err(|error| {
+            Failure::new(FailureKind::Refused, "start", "a thread").because(error)
+        })?;
         let ended = async { worker.finished_within(worker.begin()?, DEADLINE).await };
         if ended.await.is_err() {
-            recording.gap(format!("the rest of {role}: a source did not answer within {} s", DEADLINE.as_secs()));
+            recording.gap(format!(
+                "the rest of {role}: a source did not answer within {} s",
+                DEADLINE.as_secs()
+            ));
         }
         Ok(())
     })

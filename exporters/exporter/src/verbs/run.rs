@@ -29,14 +29,22 @@ pub(super) fn run(options: &Options, job: &Job) -> anyhow::Result<ExitCode> {
     let exit_code = process::run(&job.command).unwrap_or_else(|error| {
         warn(&format!(
             "cannot start {}: {error}",
-            job.command.first().map_or("".into(), |word| word.to_string_lossy())
+            job.command
+                .first()
+                .map_or("".into(), |word| word.to_string_lossy())
         ));
-        if error.kind() == io::ErrorKind::NotFound { NOT_FOUND } else { NOT_STARTED }
+        if error.kind() == io::ErrorKind::NotFound {
+            NOT_FOUND
+        } else {
+            NOT_STARTED
+        }
     });
     if let Some(record) = record
         && let Err(error) = record.end(exit_code.into(), Timestamp::now())
     {
-        warn(&format!("cannot record that the job has ended, it will be shown as failed: {error}"));
+        warn(&format!(
+            "cannot record that the job has ended, it will be shown as failed: {error}"
+        ));
     }
     Ok(ExitCode::from(exit_code))
 }
@@ -46,16 +54,26 @@ fn start_record(options: &Options, job: &Job) -> Option<OpenRun> {
     // Not systemd's `STATE_DIRECTORY`: that of a job is not the exporter's.
     let state = Paths::new(&options.root, options.state_dir.as_deref(), None).state;
     let history = History::new(&state, &job.target);
-    let words: Vec<String> = job.command.iter().map(|word| word.to_string_lossy().into_owned()).collect();
+    let words: Vec<String> = job
+        .command
+        .iter()
+        .map(|word| word.to_string_lossy().into_owned())
+        .collect();
     let origin = Origin::of(&words);
-    let origin = Origin { program: job.exit_code_of.clone().unwrap_or(origin.program), ..origin };
+    let origin = Origin {
+        program: job.exit_code_of.clone().unwrap_or(origin.program),
+        ..origin
+    };
     let event = Event::of_word(&job.event).unwrap_or(Event::Backup);
     match history.start_with(event, origin, Timestamp::now()) {
         Ok(record) => Some(record),
         Err(error) => {
             let folder = history.folder();
             let remedy = remedy(&error, &state, folder, job);
-            warn(&format!("this run is not recorded, cannot write to {}: {error}{remedy}", folder.display()));
+            warn(&format!(
+                "this run is not recorded, cannot write to {}: {error}{remedy}",
+                folder.display()
+            ));
             None
         }
     }
@@ -66,21 +84,33 @@ fn remedy(error: &io::Error, state: &Path, folder: &Path, job: &Job) -> String {
     match error.kind() {
         io::ErrorKind::PermissionDenied => {
             let user = geteuid();
-            let user = User::from_uid(user).ok().flatten().map_or_else(|| user.to_string(), |user| user.name);
-            let is_private = fs::metadata(state).is_err_and(|error| error.kind() == io::ErrorKind::PermissionDenied);
+            let user = User::from_uid(user)
+                .ok()
+                .flatten()
+                .map_or_else(|| user.to_string(), |user| user.name);
+            let is_private = fs::metadata(state)
+                .is_err_and(|error| error.kind() == io::ErrorKind::PermissionDenied);
             permission(&user, is_private, folder, job)
         }
         io::ErrorKind::ReadOnlyFilesystem => {
-            format!("\nIf a systemd unit runs the job, add to its [Service]:\n  ReadWritePaths={}", state.display())
+            format!(
+                "\nIf a systemd unit runs the job, add to its [Service]:\n  ReadWritePaths={}",
+                state.display()
+            )
         }
         _ => String::new(),
     }
 }
 
-/// How `user` gets the right to write into `folder`. The exporter's state is private if systemd gives it a user that exists
-/// only while it runs (`DynamicUser=`): then nobody but root can reach it, whatever the rights of the folder itself are.
+/// How `user` gets the right to write into `folder`. The exporter's state is private if systemd
+/// gives it a user that exists only while it runs (`DynamicUser=`): then nobody but root can reach
+/// it, whatever the rights of the folder itself are.
 fn permission(user: &str, is_private: bool, folder: &Path, job: &Job) -> String {
-    let command = job.command.first().map(|word| word.to_string_lossy()).unwrap_or_default();
+    let command = job
+        .command
+        .first()
+        .map(|word| word.to_string_lossy())
+        .unwrap_or_default();
     if is_private {
         format!(
             "\nOnly root can access the state of the exporter. Run the job as root, and its command as {user}:\n  \
@@ -88,23 +118,42 @@ fn permission(user: &str, is_private: bool, folder: &Path, job: &Job) -> String 
             job.target
         )
     } else {
-        format!("\nTo allow it, run:\n  sudo install -d -o {user} {}", folder.display())
+        format!(
+            "\nTo allow it, run:\n  sudo install -d -o {user} {}",
+            folder.display()
+        )
     }
 }
 
 /// A name that was mistyped would be noticed a day later, when the backup is overdue.
 fn warn_if_not_watched(options: &Options, job: &Job) {
-    // The exporter itself says what is wrong with its configuration; this user may not even be allowed to read it.
-    let (Some(file), Ok(settings)) = (options.config_file(), assembly::settings(options)) else { return };
+    // The exporter itself says what is wrong with its configuration; this user may not even be
+    // allowed to read it.
+    let (Some(file), Ok(settings)) = (options.config_file(), assembly::settings(options)) else {
+        return;
+    };
     // A verification counts for a target of any kind.
     let (is_verification, target) = (job.event == Event::Verify.word(), job.target.as_str());
     let is_meant = |known: &SourceConfig| is_verification || matches!(known, SourceConfig::Runs(_));
-    let targets = settings.backup.targets.iter().filter(|(_, known)| is_meant(&known.source));
+    let targets = settings
+        .backup
+        .targets
+        .iter()
+        .filter(|(_, known)| is_meant(&known.source));
     let names: Vec<&str> = targets.map(|(name, _)| name.as_str()).collect();
     if !names.contains(&target) {
         let known = text::listed(names.into_iter());
-        let (file, with) = (file.display(), if is_verification { "" } else { " with `runs: {}`" });
-        warn(&format!("nobody watches {target}: {file} has no such target{with} (those it has: {known})"));
+        let (file, with) = (
+            file.display(),
+            if is_verification {
+                ""
+            } else {
+                " with `runs: {}`"
+            },
+        );
+        warn(&format!(
+            "nobody watches {target}: {file} has no such target{with} (those it has: {known})"
+        ));
     }
 }
 
@@ -120,14 +169,27 @@ mod tests {
     #[test]
     fn a_missing_permission_is_told_with_the_command_that_grants_it() {
         let command = ["pg_dump", "shop"].map(Into::into).to_vec();
-        let job = Job { target: "shop".into(), event: "backup".into(), exit_code_of: None, command };
-        let text = |is_private| permission("postgres", is_private, "/var/lib/gjallarhorn/runs/shop".as_ref(), &job);
+        let job = Job {
+            target: "shop".into(),
+            event: "backup".into(),
+            exit_code_of: None,
+            command,
+        };
+        let text = |is_private| {
+            permission(
+                "postgres",
+                is_private,
+                "/var/lib/gjallarhorn/runs/shop".as_ref(),
+                &job,
+            )
+        };
         assert!(
             text(false).ends_with("\n  sudo install -d -o postgres /var/lib/gjallarhorn/runs/shop"),
             "{}",
             text(false)
         );
-        let as_root = "\n  gjallarhorn-exporter run --target 'shop' -- runuser -u postgres -- pg_dump ...";
+        let as_root =
+            "\n  gjallarhorn-exporter run --target 'shop' -- runuser -u postgres -- pg_dump ...";
         assert!(text(true).ends_with(as_root), "{}", text(true));
     }
 }

@@ -1,5 +1,5 @@
-//! Sends requests to the exporter that is already running on this machine. It has more data than this process could read at
-//! once, and it holds the locks of the child processes.
+//! Sends requests to the exporter that is already running on this machine. It has more data than
+//! this process could read at once, and it holds the locks of the child processes.
 
 use std::io::{self, Write as _};
 use std::sync::Once;
@@ -39,18 +39,31 @@ pub(super) fn addresses(options: &Options) -> Vec<String> {
     if !options.listen.is_empty() {
         return options.listen.clone();
     }
-    ROLES.iter().map(|kind| kind.port).chain([COMBINED_PORT]).map(|port| format!(":{port}")).collect()
+    ROLES
+        .iter()
+        .map(|kind| kind.port)
+        .chain([COMBINED_PORT])
+        .map(|port| format!(":{port}"))
+        .collect()
 }
 
-/// Requests `path` from the service at `address` (`:PORT` is this machine); `None` if there is no answer. If a service runs and
-/// cannot be asked, that is printed, once.
+/// Requests `path` from the service at `address` (`:PORT` is this machine); `None` if there is no
+/// answer. If a service runs and cannot be asked, that is printed, once.
 pub(super) fn ask(options: &Options, address: &str, path: &str) -> Option<Response> {
     try_ask(options, address, path)?.inspect_err(tell).ok()
 }
 
 /// The same with the reason why a service cannot be asked, for [`tell`].
-pub(super) fn try_ask(options: &Options, address: &str, path: &str) -> Option<anyhow::Result<Response>> {
-    let address = if address.starts_with(':') { format!("127.0.0.1{address}") } else { address.to_owned() };
+pub(super) fn try_ask(
+    options: &Options,
+    address: &str,
+    path: &str,
+) -> Option<anyhow::Result<Response>> {
+    let address = if address.starts_with(':') {
+        format!("127.0.0.1{address}")
+    } else {
+        address.to_owned()
+    };
     let plain = send(&address, path, None, None).ok()?;
     let uses_tls = plain.status == 400 && plain.body.starts_with(USES_TLS);
     if !uses_tls && plain.status != 401 {
@@ -68,25 +81,42 @@ pub(super) fn tell(error: &anyhow::Error) {
     TOLD.call_once(|| _ = writeln!(io::stderr(), "gjallarhorn-exporter: {error:#}"));
 }
 
-/// Asks a service with TLS or users. Only the certificate in the web configuration is accepted, and if that has one, the password is
-/// never sent without it.
-fn ask_protected(options: &Options, address: &str, path: &str, uses_tls: bool) -> anyhow::Result<Response> {
-    let web = WebConfig::find(options.web_config.as_deref()).context("it has TLS or users, so this may need sudo")?;
-    let web = web.filter(|web| web.certificate().is_some() == uses_tls && (uses_tls || web.has_users()));
+/// Asks a service with TLS or users. Only the certificate in the web configuration is accepted, and
+/// if that has one, the password is never sent without it.
+fn ask_protected(
+    options: &Options,
+    address: &str,
+    path: &str,
+    uses_tls: bool,
+) -> anyhow::Result<Response> {
+    let web = WebConfig::find(options.web_config.as_deref())
+        .context("it has TLS or users, so this may need sudo")?;
+    let web =
+        web.filter(|web| web.certificate().is_some() == uses_tls && (uses_tls || web.has_users()));
     let web = web.context("it has TLS or users. Name its file with --web.config.file")?;
     let anonymous = send(address, path, web.certificate(), None)?;
     if anonymous.status != 401 {
         return Ok(anonymous);
     }
-    let Some(file) = assembly::settings(options)?.quorum.exporters.credentials_file else {
+    let Some(file) = assembly::settings(options)?
+        .quorum
+        .exporters
+        .credentials_file
+    else {
         bail!(
             "it asks for a password. Write NAME:PASSWORD to a file, and name that in the configuration: \
              `quorum: {{exporters: {{credentials-file: FILE}}}}`"
         );
     };
-    let authorization = format!("Basic {}", BASE64_STANDARD.encode(file.read_private(&secret::environment)?.reveal()));
+    let authorization = format!(
+        "Basic {}",
+        BASE64_STANDARD.encode(file.read_private(&secret::environment)?.reveal())
+    );
     let response = send(address, path, web.certificate(), Some(&authorization))?;
-    ensure!(response.status != 401, "it refuses the password in `credentials-file`");
+    ensure!(
+        response.status != 401,
+        "it refuses the password in `credentials-file`"
+    );
     Ok(response)
 }
 
@@ -96,7 +126,11 @@ fn send(
     certificate: Option<&[u8]>,
     authorization: Option<&str>,
 ) -> anyhow::Result<Response> {
-    let scheme = if certificate.is_some() { "https" } else { "http" };
+    let scheme = if certificate.is_some() {
+        "https"
+    } else {
+        "http"
+    };
     let mut request = Request::new(Method::GET, &format!("{scheme}://{address}{path}"))?;
     if let Some(authorization) = authorization {
         request = request.header("authorization", authorization)?;
@@ -108,7 +142,12 @@ fn send(
         plain_anywhere: true,
         ..Settings::default()
     })?;
-    let response = runtime::block_on(async { Ok::<_, anyhow::Error>(client.send(request).await?) })?;
+    let response =
+        runtime::block_on(async { Ok::<_, anyhow::Error>(client.send(request).await?) })?;
     let body = String::from_utf8_lossy(&response.body).into_owned();
-    Ok(Response { address: address.to_owned(), status: response.status, body })
+    Ok(Response {
+        address: address.to_owned(),
+        status: response.status,
+        body,
+    })
 }

@@ -1,7 +1,7 @@
 //! `safe-to-stop NODE`: prints one sentence, and returns an exit code for scripts.
 //!
-//! The running service is asked first, because it has been observing the cluster for longer. Without one, the members are
-//! checked once.
+//! The running service is asked first, because it has been observing the cluster for longer.
+//! Without one, the members are checked once.
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::process::ExitCode;
@@ -39,14 +39,21 @@ struct Reply {
 const WAIT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// `wait` is the longest time to wait for a yes.
-pub(super) fn run(options: &Options, paths: &Paths, node: &str, wait: Option<Duration>) -> anyhow::Result<ExitCode> {
+pub(super) fn run(
+    options: &Options,
+    paths: &Paths,
+    node: &str,
+    wait: Option<Duration>,
+) -> anyhow::Result<ExitCode> {
     let path = format!("/v1/safe-to-stop?node={}", encoded(node));
     let began = Timestamp::now();
     let mut logged = false;
     let reply = until_yes(
         || ask(options, paths, &path),
         |reply| {
-            let Some(timeout) = wait.filter(|timeout| began.elapsed() < *timeout) else { return Ok(false) };
+            let Some(timeout) = wait.filter(|timeout| began.elapsed() < *timeout) else {
+                return Ok(false);
+            };
             if !std::mem::replace(&mut logged, true) {
                 tracing::warn!(
                     answer = reply.sentence,
@@ -61,7 +68,8 @@ pub(super) fn run(options: &Options, paths: &Paths, node: &str, wait: Option<Dur
     Ok(ExitCode::from(reply.exit_code))
 }
 
-/// Asks until the answer is yes. Before each further request it calls `pause`, which returns false to give up.
+/// Asks until the answer is yes. Before each further request it calls `pause`, which returns false
+/// to give up.
 fn until_yes(
     mut ask: impl FnMut() -> anyhow::Result<Reply>,
     mut pause: impl FnMut(&Reply) -> anyhow::Result<bool>,
@@ -83,7 +91,11 @@ fn pause() -> anyhow::Result<bool> {
 
 fn ask(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Reply> {
     let mut refusal = None;
-    let running = if paths.root == std::path::Path::new("/") { ask_running(options, path, &mut refusal) } else { None };
+    let running = if paths.root == std::path::Path::new("/") {
+        ask_running(options, path, &mut refusal)
+    } else {
+        None
+    };
     if let Some(reply) = running.or_else(|| ask_as_member(options, paths, path)) {
         return Ok(reply);
     }
@@ -91,23 +103,39 @@ fn ask(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Reply> {
     check_once(options, paths, path)
 }
 
-fn ask_running(options: &Options, path: &str, refusal: &mut Option<anyhow::Error>) -> Option<Reply> {
-    let answers =
-        running::addresses(options).into_iter().filter_map(|address| running::try_ask(options, &address, path));
+fn ask_running(
+    options: &Options,
+    path: &str,
+    refusal: &mut Option<anyhow::Error>,
+) -> Option<Reply> {
+    let answers = running::addresses(options)
+        .into_iter()
+        .filter_map(|address| running::try_ask(options, &address, path));
     let answers = answers.filter_map(|answer| answer.map_err(|error| *refusal = Some(error)).ok());
-    answers.filter(|reply| reply.status != 404).find_map(|reply| serde_json::from_str(&reply.body).ok())
+    answers
+        .filter(|reply| reply.status != 404)
+        .find_map(|reply| serde_json::from_str(&reply.body).ok())
 }
 
-/// Asks a service that has TLS or users. It must be asked, or the other nodes would not learn of a yes.
+/// Asks a service that has TLS or users. It must be asked, or the other nodes would not learn of a
+/// yes.
 fn ask_as_member(options: &Options, paths: &Paths, path: &str) -> Option<Reply> {
     let is_this_machine = paths.root == std::path::Path::new("/") || !options.listen.is_empty();
     let (_, query) = path.split_once('?').filter(|_| is_this_machine)?;
     let config = assembly::settings(options).ok()?.quorum;
-    let full = |address: String| if address.starts_with(':') { format!("127.0.0.1{address}") } else { address };
-    let mut addresses =
-        running::addresses(options).into_iter().filter_map(|one| full(one).to_socket_addrs().ok()?.next());
+    let full = |address: String| {
+        if address.starts_with(':') {
+            format!("127.0.0.1{address}")
+        } else {
+            address
+        }
+    };
+    let mut addresses = running::addresses(options)
+        .into_iter()
+        .filter_map(|one| full(one).to_socket_addrs().ok()?.next());
     addresses.find_map(|address| {
-        let body = gjallarhorn_role_quorum::exporter::ask_as_member(&config, &paths.root, address, query)?;
+        let body =
+            gjallarhorn_role_quorum::exporter::ask_as_member(&config, &paths.root, address, query)?;
         serde_json::from_slice(&body).ok()
     })
 }
@@ -117,19 +145,25 @@ fn check_once(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Re
     let Some(kind) = registry::by_name(ROLE) else {
         return Ok(cannot("this program was built without the role quorum"));
     };
-    if (kind.look)(&assembly::settings(options)?, &paths.root).is_err_and(|failure| failure.kind == FailureKind::Absent)
+    if (kind.look)(&assembly::settings(options)?, &paths.root)
+        .is_err_and(|failure| failure.kind == FailureKind::Absent)
     {
         return Ok(cannot(
             "this machine has no MicroK8s and no etcd that this user may read, run this on a node of the cluster",
         ));
     }
-    let options = Options { roles: vec![ROLE.to_owned()], ..options.clone() };
+    let options = Options {
+        roles: vec![ROLE.to_owned()],
+        ..options.clone()
+    };
     let Assembly { health, roles, .. } = assembly::assemble(&options, paths)?;
     let asked = head(path)?;
     let answer = runtime::block_on(async move {
         let running = Roles::start(roles.clone(), &health)?;
         running.settled().await;
-        let reply = roles.iter().find_map(|role| role.answer(&asked, Timestamp::now()));
+        let reply = roles
+            .iter()
+            .find_map(|role| role.answer(&asked, Timestamp::now()));
         Ok::<_, Failure>(match reply {
             Some(reply) => Some(reply.await),
             None => None,
@@ -142,13 +176,21 @@ fn check_once(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Re
 }
 
 fn cannot(why: &str) -> Reply {
-    Reply { exit_code: CANNOT_TELL, sentence: format!("Cannot tell: {why}.") }
+    Reply {
+        exit_code: CANNOT_TELL,
+        sentence: format!("Cannot tell: {why}."),
+    }
 }
 
 /// The request that a client of the service would send.
 fn head(path: &str) -> anyhow::Result<Head> {
     let uri = path.parse().context("ask about such a name")?;
-    Ok(Head { method: Method::GET, uri, headers: HeaderMap::new(), peer: SocketAddr::from(([127, 0, 0, 1], 0)) })
+    Ok(Head {
+        method: Method::GET,
+        uri,
+        headers: HeaderMap::new(),
+        peer: SocketAddr::from(([127, 0, 0, 1], 0)),
+    })
 }
 
 #[cfg(test)]
@@ -160,7 +202,12 @@ mod tests {
     fn with_wait_it_asks_until_the_answer_is_yes() {
         let answers = |max_pauses: usize| {
             let (mut codes, mut pauses) = ([3, 1, 0, 3].into_iter(), 0);
-            let ask = || Ok(Reply { exit_code: codes.next().unwrap(), sentence: String::new() });
+            let ask = || {
+                Ok(Reply {
+                    exit_code: codes.next().unwrap(),
+                    sentence: String::new(),
+                })
+            };
             let pause = |_: &Reply| {
                 pauses += 1;
                 Ok(pauses <= max_pauses)

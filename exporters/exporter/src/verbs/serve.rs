@@ -34,34 +34,56 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     runtime::block_on(async move {
         let explanations = Explanations::of(&assembly.roles);
         let manager = RoleManager::start(options, paths, assembly, Arc::clone(&explanations))?;
-        let mut site = Site::new(ABOUT).metrics(manager.roles().scrape()).ready(manager.roles().readiness());
+        let mut site = Site::new(ABOUT)
+            .metrics(manager.roles().scrape())
+            .ready(manager.roles().readiness());
         for kind in ROLES {
-            site = site.link(&format!("/explain/{}", kind.name), "Current state, sources and alerts of the role");
+            site = site.link(
+                &format!("/explain/{}", kind.name),
+                "Current state, sources and alerts of the role",
+            );
         }
-        // The role checks itself that these requests come from a member of its cluster, which has no user here.
-        let members = manager.roles().answers().at(gjallarhorn_role_quorum::exporter::MEMBERS_PATH).guard(|_| Ok(()));
-        let site = site.route(members).route(explanations.route()).fallback(manager.roles().answers());
+        // The role checks itself that these requests come from a member of its cluster, which has
+        // no user here.
+        let members = manager
+            .roles()
+            .answers()
+            .at(gjallarhorn_role_quorum::exporter::MEMBERS_PATH)
+            .guard(|_| Ok(()));
+        let site = site
+            .route(members)
+            .route(explanations.route())
+            .fallback(manager.roles().answers());
         let clients = Clients::default();
         clients.set(&manager.settings().allow_from);
         let (guard, own) = (clients.clone(), listeners.addresses());
         let site = site.guard(move |head| guard.admit(head, &own));
-        // The lock is held while files are read and written. Only the threads for reload and discovery take it, never the event
-        // loop.
+        // The lock is held while files are read and written. Only the threads for reload and
+        // discovery take it, never the event loop.
         let manager = Arc::new(Mutex::new(manager));
         discover_regularly(Arc::clone(&manager))?;
         let reload = move || {
             let mut manager = lock(&manager);
-            manager.reload().inspect(|_| clients.set(&manager.settings().allow_from))
+            manager
+                .reload()
+                .inspect(|_| clients.set(&manager.settings().allow_from))
         };
-        Program::new(site, listeners).web_config(web_config).reload(reload).run().await
+        Program::new(site, listeners)
+            .web_config(web_config)
+            .reload(reload)
+            .run()
+            .await
     })?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// Starts a thread that regularly checks the roles that found nothing: a pool may be imported long after the start.
+/// Starts a thread that regularly checks the roles that found nothing: a pool may be imported long
+/// after the start.
 fn discover_regularly(manager: Arc<Mutex<RoleManager>>) -> Result<(), Failure> {
-    let worker = Worker::start("discovery", move |_| drop(lock(&manager).discover()))
-        .map_err(|error| Failure::new(FailureKind::Refused, "start", "the discovery thread").because(error))?;
+    let worker =
+        Worker::start("discovery", move |_| drop(lock(&manager).discover())).map_err(|error| {
+            Failure::new(FailureKind::Refused, "start", "the discovery thread").because(error)
+        })?;
     tokio::spawn(async move {
         let mut tick = tokio::time::interval(DISCOVERY_INTERVAL);
         // The first tick comes at once, and the roles were just checked.
@@ -75,7 +97,8 @@ fn discover_regularly(manager: Arc<Mutex<RoleManager>>) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The sockets that systemd passed, otherwise the addresses of the flags, otherwise the default port.
+/// The sockets that systemd passed, otherwise the addresses of the flags, otherwise the default
+/// port.
 fn listeners(options: &Options) -> Result<Listeners, Failure> {
     if let Some(passed) = Listeners::from_systemd()? {
         return Ok(passed);
@@ -87,8 +110,13 @@ fn listeners(options: &Options) -> Result<Listeners, Failure> {
     }
 }
 
-/// The default address: a single role has a port of its own, which other exporters for the same purpose use too.
+/// The default address: a single role has a port of its own, which other exporters for the same
+/// purpose use too.
 fn default_address(roles: &[String]) -> String {
-    let alone = if let [only] = roles { registry::by_name(only).map(|kind| kind.port) } else { None };
+    let alone = if let [only] = roles {
+        registry::by_name(only).map(|kind| kind.port)
+    } else {
+        None
+    };
     format!(":{}", alone.unwrap_or(COMBINED_PORT))
 }

@@ -1,4 +1,5 @@
-//! Configuration files. Each invalid one is refused with exit code 2 and the message in the text file beside it.
+//! Configuration files. Each invalid one is refused with exit code 2 and the message in the text
+//! file beside it.
 
 use std::fs;
 use std::path::Path;
@@ -8,14 +9,32 @@ use crate::program::run_in;
 #[test]
 fn every_bad_file_is_refused_with_its_message() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/bad-config");
-    let entries = fs::read_dir(&folder).expect("the folder").map(|entry| entry.expect("an entry").file_name());
-    let files = entries.filter_map(|name| name.into_string().ok()).filter(|name| name.ends_with(".yaml"));
+    let entries = fs::read_dir(&folder)
+        .expect("the folder")
+        .map(|entry| entry.expect("an entry").file_name());
+    let files = entries
+        .filter_map(|name| name.into_string().ok())
+        .filter(|name| name.ends_with(".yaml"));
     let mut tried = 0;
     for file in files {
-        let message = fs::read_to_string(folder.join(&file).with_extension("txt")).unwrap_or_default();
+        let message =
+            fs::read_to_string(folder.join(&file).with_extension("txt")).unwrap_or_default();
         for verb in ["check", "once", "serve"] {
-            let ran = run_in(&folder, &[verb, "--web.listen-address", "127.0.0.1:0", "--config", &file]);
-            assert_eq!((ran.code, ran.err.as_str(), ran.out.as_str()), (2, message.as_str(), ""), "{verb} {file}");
+            let ran = run_in(
+                &folder,
+                &[
+                    verb,
+                    "--web.listen-address",
+                    "127.0.0.1:0",
+                    "--config",
+                    &file,
+                ],
+            );
+            assert_eq!(
+                (ran.code, ran.err.as_str(), ran.out.as_str()),
+                (2, message.as_str(), ""),
+                "{verb} {file}"
+            );
         }
         tried += 1;
     }
@@ -35,8 +54,23 @@ fn valid_files_are_accepted() {
     let whole = "zfs:\n  expected: [tank]\n  forget: [old]\n  interval: 30s\n  deadline: 5s\n  stale-after: 10m\n";
     for text in ["", "# nothing but words\n", "{}\n", "zfs: {}\n", whole] {
         fs::write(folder.path().join("config.yaml"), text).expect("written");
-        let ran = run_in(folder.path(), &["check", "--config", "config.yaml", "--root", ".", "--state-dir", "state"]);
+        let ran = run_in(
+            folder.path(),
+            &[
+                "check",
+                "--config",
+                "config.yaml",
+                "--root",
+                ".",
+                "--state-dir",
+                "state",
+            ],
+        );
         assert_eq!((ran.code, ran.err.as_str()), (0, ""), "{text:?}");
-        assert!(ran.out.starts_with("configuration: config.yaml is good\n"), "{}", ran.out);
+        assert!(
+            ran.out.starts_with("configuration: config.yaml is good\n"),
+            "{}",
+            ran.out
+        );
     }
 }

@@ -49,12 +49,22 @@ fn until(service: &Service, line: &str) -> String {
 
 #[test]
 fn the_firmware_is_asked_through_the_child() {
-    let (root, state) = (board("throttled=0x50005\n"), tempfile::tempdir().expect("a folder"));
+    let (root, state) = (
+        board("throttled=0x50005\n"),
+        tempfile::tempdir().expect("a folder"),
+    );
     let service = serve(root.path(), state.path());
     until(&service, "rpi_throttle_flags 327685\n");
-    assert_eq!(service.started().1.split_whitespace().count(), 1, "one child");
+    assert_eq!(
+        service.started().1.split_whitespace().count(),
+        1,
+        "one child"
+    );
     let (_, words) = service.ask("GET", "/explain/pi");
-    assert!(words.contains("0x50005") && words.contains("PiUnderVoltage"), "{words}");
+    assert!(
+        words.contains("0x50005") && words.contains("PiUnderVoltage"),
+        "{words}"
+    );
 }
 
 /// In a pod, the sensors of the host are below the root, and the device is in the pod's own `/dev`.
@@ -63,21 +73,38 @@ fn the_devices_may_be_in_another_folder() {
     let (root, own) = (board("throttled=0x0\n"), board("throttled=0x8\n"));
     fs::remove_dir_all(root.path().join("dev")).expect("gone");
     let file = own.path().join("config.yaml");
-    fs::write(&file, format!("pi: {{devices: {}}}\n", own.path().join("dev").display())).expect("written");
+    fs::write(
+        &file,
+        format!("pi: {{devices: {}}}\n", own.path().join("dev").display()),
+    )
+    .expect("written");
     let words = [root.path(), own.path(), &file].map(|path| path.display().to_string());
-    let arguments = ["--root", &words[0], "--role", "pi", "--state-dir", &words[1], "--config", &words[2]];
+    let arguments = [
+        "--root",
+        &words[0],
+        "--role",
+        "pi",
+        "--state-dir",
+        &words[1],
+        "--config",
+        &words[2],
+    ];
     let service = Service::start(&arguments);
     until(&service, "rpi_throttle_flags 8\n");
 }
 
 #[test]
 fn a_firmware_that_hangs_delays_neither_a_scrape_nor_the_shutdown() {
-    let (root, state) = (board("throttled=0x0\n"), tempfile::tempdir().expect("a folder"));
+    let (root, state) = (
+        board("throttled=0x0\n"),
+        tempfile::tempdir().expect("a folder"),
+    );
     let device = root.path().join("dev/vcio_gencmd/get_throttled");
     fs::remove_file(&device).expect("removed");
     mkfifo(&device, Mode::S_IRWXU).expect("a FIFO");
     let mut service = serve(root.path(), state.path());
-    let blocked = "gjallarhorn_source_state{role=\"pi\",source=\"gencmd\",item=\"\",state=\"blocked\"} 1\n";
+    let blocked =
+        "gjallarhorn_source_state{role=\"pi\",source=\"gencmd\",item=\"\",state=\"blocked\"} 1\n";
     let kernel = "rpi_temperature_celsius{sensor=\"soc_kernel\"} 48\n";
     until(&service, kernel);
     let page = until(&service, blocked);
@@ -88,7 +115,8 @@ fn a_firmware_that_hangs_delays_neither_a_scrape_nor_the_shutdown() {
     while TcpStream::connect(service.address).is_ok() {
         assert!(Instant::now() < end, "the port is never free");
     }
-    // The test waits for the end of the log, which the child still has open because it hangs. This ends the child.
+    // The test waits for the end of the log, which the child still has open because it hangs. This
+    // ends the child.
     fs::write(&device, "throttled=0x0\n").expect("the child reads");
     assert!(service.ended().success());
 }
@@ -97,7 +125,19 @@ fn a_firmware_that_hangs_delays_neither_a_scrape_nor_the_shutdown() {
 fn a_machine_that_is_not_a_raspberry_pi_has_no_metrics_of_one() {
     let root = tempfile::tempdir().expect("an empty machine");
     let root = root.path().display().to_string();
-    let ran = run(&["once", "--root", &root, "--role", "pi", "--state-dir", &root]);
+    let ran = run(&[
+        "once",
+        "--root",
+        &root,
+        "--role",
+        "pi",
+        "--state-dir",
+        &root,
+    ]);
     assert!(!ran.out.contains("rpi_"), "{}", ran.out);
-    assert!(ran.out.contains("gjallarhorn_role_active{role=\"pi\"} 0\n"), "{}", ran.out);
+    assert!(
+        ran.out.contains("gjallarhorn_role_active{role=\"pi\"} 0\n"),
+        "{}",
+        ran.out
+    );
 }

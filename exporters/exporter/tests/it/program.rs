@@ -24,7 +24,10 @@ pub(crate) struct Ran {
 /// Runs the program in a folder.
 pub(crate) fn run_in<S: AsRef<OsStr>>(folder: &Path, arguments: &[S]) -> Ran {
     let state = tempfile::tempdir().expect("a folder");
-    let output = command(&state, &[], arguments).current_dir(folder).output().expect("the program starts");
+    let output = command(&state, &[], arguments)
+        .current_dir(folder)
+        .output()
+        .expect("the program starts");
     Ran {
         code: output.status.code().expect("an exit code"),
         out: String::from_utf8(output.stdout).expect("text"),
@@ -37,11 +40,15 @@ pub(crate) fn run<S: AsRef<OsStr>>(arguments: &[S]) -> Ran {
     run_in(Path::new("."), arguments)
 }
 
-/// The command to run the program. Unless the arguments say otherwise, it has an empty state folder and the default
-/// configuration, so that an exporter that is installed on this machine does not affect the test.
+/// The command to run the program. Unless the arguments say otherwise, it has an empty state folder
+/// and the default configuration, so that an exporter that is installed on this machine does not
+/// affect the test.
 fn command<S: AsRef<OsStr>>(state: &tempfile::TempDir, verb: &[&str], arguments: &[S]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-exporter"));
-    command.env("STATE_DIRECTORY", state.path()).args(verb).args(arguments);
+    command
+        .env("STATE_DIRECTORY", state.path())
+        .args(verb)
+        .args(arguments);
     if !arguments.iter().any(|word| word.as_ref() == "--config") {
         command.args(["--config", "/dev/null"]);
     }
@@ -60,17 +67,35 @@ impl Service {
     /// Starts `serve` on a free port and waits until it is listening.
     pub(crate) fn start<S: AsRef<OsStr>>(arguments: &[S]) -> Service {
         let state = tempfile::tempdir().expect("a folder");
-        let mut child = command(&state, &["serve", "--web.listen-address", "127.0.0.1:0"], arguments)
-            .stderr(Stdio::piped())
-            .spawn()
-            .expect("the program starts");
+        let mut child = command(
+            &state,
+            &["serve", "--web.listen-address", "127.0.0.1:0"],
+            arguments,
+        )
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the program starts");
         let (send, log) = channel();
         let lines = BufReader::new(child.stderr.take().expect("a pipe")).lines();
-        std::thread::spawn(move || lines.map_while(Result::ok).try_for_each(|line| send.send(line)));
-        let mut service = Service { child, address: SocketAddr::from(([127, 0, 0, 1], 0)), log, _state: state };
+        std::thread::spawn(move || {
+            lines
+                .map_while(Result::ok)
+                .try_for_each(|line| send.send(line))
+        });
+        let mut service = Service {
+            child,
+            address: SocketAddr::from(([127, 0, 0, 1], 0)),
+            log,
+            _state: state,
+        };
         let line = service.log_line("msg=listening");
-        let address = line.split("address=").nth(1).and_then(|rest| rest.split(' ').next());
-        service.address = address.and_then(|text| text.trim_matches('"').parse().ok()).expect("an address");
+        let address = line
+            .split("address=")
+            .nth(1)
+            .and_then(|rest| rest.split(' ').next());
+        service.address = address
+            .and_then(|text| text.trim_matches('"').parse().ok())
+            .expect("an address");
         service
     }
 
@@ -78,7 +103,10 @@ impl Service {
     pub(crate) fn log_line(&self, part: &str) -> String {
         let end = Instant::now() + DEADLINE;
         let mut seen = Vec::new();
-        while let Ok(line) = self.log.recv_timeout(end.saturating_duration_since(Instant::now())) {
+        while let Ok(line) = self
+            .log
+            .recv_timeout(end.saturating_duration_since(Instant::now()))
+        {
             if line.contains(part) {
                 return line;
             }
@@ -96,7 +124,10 @@ impl Service {
         let mut answer = String::new();
         stream.read_to_string(&mut answer).expect("it answers");
         let (head, body) = answer.split_once("\r\n\r\n").expect("a whole answer");
-        (head.lines().next().unwrap_or_default().to_owned(), body.to_owned())
+        (
+            head.lines().next().unwrap_or_default().to_owned(),
+            body.to_owned(),
+        )
     }
 
     /// The page `/metrics`.
@@ -114,15 +145,21 @@ impl Service {
         }
     }
 
-    /// Values that change whenever a process or a thread is started: the threads, the children, and the page faults of children
-    /// that have ended (`cminflt` in proc_pid_stat(5)).
+    /// Values that change whenever a process or a thread is started: the threads, the children, and
+    /// the page faults of children that have ended (`cminflt` in proc_pid_stat(5)).
     pub(crate) fn started(&self) -> (usize, String, String) {
         let folder = format!("/proc/{}", self.child.id());
         let read = |file: String| std::fs::read_to_string(file).expect("a file of the kernel");
         let children = read(format!("{folder}/task/{}/children", self.child.id()));
         let stat = read(format!("{folder}/stat"));
-        let ended = stat.rsplit(')').next().and_then(|rest| rest.split_whitespace().nth(8)).expect("a whole line");
-        let threads = std::fs::read_dir(format!("{folder}/task")).expect("a folder of the kernel").count();
+        let ended = stat
+            .rsplit(')')
+            .next()
+            .and_then(|rest| rest.split_whitespace().nth(8))
+            .expect("a whole line");
+        let threads = std::fs::read_dir(format!("{folder}/task"))
+            .expect("a folder of the kernel")
+            .count();
         (threads, children, ended.to_owned())
     }
 
@@ -136,9 +173,14 @@ impl Service {
     pub(crate) fn ended(&mut self) -> ExitStatus {
         let end = Instant::now() + DEADLINE;
         loop {
-            match self.log.recv_timeout(end.saturating_duration_since(Instant::now())) {
+            match self
+                .log
+                .recv_timeout(end.saturating_duration_since(Instant::now()))
+            {
                 Ok(_) => {}
-                Err(RecvTimeoutError::Disconnected) => return self.child.wait().expect("it is our child"),
+                Err(RecvTimeoutError::Disconnected) => {
+                    return self.child.wait().expect("it is our child");
+                }
                 Err(RecvTimeoutError::Timeout) => panic!("the program does not end"),
             }
         }

@@ -1,4 +1,5 @@
-//! `run` around real jobs: what it passes through, what it records, and what is left when something is killed.
+//! `run` around real jobs: what it passes through, what it records, and what is left when something
+//! is killed.
 
 use std::io::{BufRead as _, BufReader};
 use std::os::unix::process::ExitStatusExt as _;
@@ -33,20 +34,41 @@ impl Host {
     /// The arguments of a job, up to its command.
     fn job(&self) -> Vec<String> {
         let (state, config) = (self.path("state"), self.path("config.yaml"));
-        ["run", "--state-dir", &state, "--config", &config, "--target", "photos"].map(str::to_owned).to_vec()
+        [
+            "run",
+            "--state-dir",
+            &state,
+            "--config",
+            &config,
+            "--target",
+            "photos",
+        ]
+        .map(str::to_owned)
+        .to_vec()
     }
 
     fn run(&self, command: &[&str]) -> Ran {
-        run(&[self.job(), command.iter().map(|word| (*word).to_owned()).collect()].concat())
+        run(&[
+            self.job(),
+            command.iter().map(|word| (*word).to_owned()).collect(),
+        ]
+        .concat())
     }
 
-    /// Starts a shell script as a job, and waits until it prints a line. Its standard input is a pipe.
+    /// Starts a shell script as a job, and waits until it prints a line. Its standard input is a
+    /// pipe.
     fn start(&self, script: &str) -> Child {
         let mut command = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-exporter"));
-        command.args(self.job()).args(["--", "sh", "-c", script]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command
+            .args(self.job())
+            .args(["--", "sh", "-c", script])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped());
         let mut child = command.spawn().expect("the program starts");
         let mut line = String::new();
-        BufReader::new(child.stdout.as_mut().expect("a pipe")).read_line(&mut line).expect("a line");
+        BufReader::new(child.stdout.as_mut().expect("a pipe"))
+            .read_line(&mut line)
+            .expect("a line");
         assert_eq!(line, "up\n");
         child
     }
@@ -54,13 +76,24 @@ impl Host {
     /// The samples of the target, without its labels.
     fn page(&self) -> String {
         let (state, config) = (self.path("state"), self.path("config.yaml"));
-        let page = run(&["once", "--role", "backup", "--state-dir", &state, "--config", &config]).out;
+        let page = run(&[
+            "once",
+            "--role",
+            "backup",
+            "--state-dir",
+            &state,
+            "--config",
+            &config,
+        ])
+        .out;
         page.replace("target=\"photos\",item=\"\"", "")
     }
 
     fn result(&self) -> Option<String> {
         let page = self.page();
-        let line = page.lines().find(|line| line.starts_with("backup_last_result") && line.ends_with(" 1"))?;
+        let line = page
+            .lines()
+            .find(|line| line.starts_with("backup_last_result") && line.ends_with(" 1"))?;
         line.split('"').nth(1).map(str::to_owned)
     }
 }
@@ -81,22 +114,41 @@ fn ended(mut child: Child) -> ExitStatus {
 }
 
 fn signal(child: &Child, signal: Signal) {
-    kill(Pid::from_raw(i32::try_from(child.id()).expect("a process id")), signal).expect("it is alive");
+    kill(
+        Pid::from_raw(i32::try_from(child.id()).expect("a process id")),
+        signal,
+    )
+    .expect("it is alive");
 }
 
 #[test]
 fn a_job_keeps_its_output_and_its_exit_code() {
     let host = Host::new();
     for code in [0, 1, 24, 255] {
-        let ran = host.run(&["--", "sh", "-c", &format!("echo out; echo err >&2; exit {code}")]);
-        assert_eq!((ran.code, ran.out.as_str(), ran.err.as_str()), (code, "out\n", "err\n"));
+        let ran = host.run(&[
+            "--",
+            "sh",
+            "-c",
+            &format!("echo out; echo err >&2; exit {code}"),
+        ]);
+        assert_eq!(
+            (ran.code, ran.out.as_str(), ran.err.as_str()),
+            (code, "out\n", "err\n")
+        );
     }
     // Its words are its own, also without the two dashes.
-    assert_eq!(host.run(&["printf", "%s,", "--target", "a b", "--", "-h", ""]).out, "--target,a b,--,-h,,");
+    assert_eq!(
+        host.run(&["printf", "%s,", "--target", "a b", "--", "-h", ""])
+            .out,
+        "--target,a b,--,-h,,"
+    );
     assert_eq!(host.run(&["/nowhere/rsync", "-a"]).code, 127);
     assert_eq!(host.run(&["/etc/passwd"]).code, 126);
     // A pipe that nobody reads any more ends it, as it does without us.
-    assert_eq!(host.run(&["sh", "-c", "yes | head -1; kill -PIPE $$"]).code, 128 + 13);
+    assert_eq!(
+        host.run(&["sh", "-c", "yes | head -1; kill -PIPE $$"]).code,
+        128 + 13
+    );
 }
 
 #[test]
@@ -107,9 +159,15 @@ fn the_exit_code_of_a_real_rsync_says_how_good_the_copy_is() {
     std::fs::create_dir(&from).expect("a folder");
     std::fs::write(Path::new(&from).join("one"), "1").expect("written");
     let copied = host.run(&["--", "rsync", "-a", &format!("{from}/"), &to]);
-    assert_eq!((copied.code, copied.err.as_str(), host.result().as_deref()), (0, "", Some("ok")));
+    assert_eq!(
+        (copied.code, copied.err.as_str(), host.result().as_deref()),
+        (0, "", Some("ok"))
+    );
     let page = host.page();
-    assert!(page.contains("backup_last_duration_seconds{") && !page.contains("backup_snapshots{"), "{page}");
+    assert!(
+        page.contains("backup_last_duration_seconds{") && !page.contains("backup_snapshots{"),
+        "{page}"
+    );
 
     let missing = host.run(&[
         "--",
@@ -123,18 +181,33 @@ fn the_exit_code_of_a_real_rsync_says_how_good_the_copy_is() {
         &format!("{from}/gone"),
         &to,
     ]);
-    assert_eq!((missing.code, host.result().as_deref()), (23, Some("partial")), "{}", missing.err);
+    assert_eq!(
+        (missing.code, host.result().as_deref()),
+        (23, Some("partial")),
+        "{}",
+        missing.err
+    );
     let script = host.run(&["--exit-code-of", "rsync", "--", "sh", "-c", "exit 24"]);
-    assert_eq!((script.code, host.result().as_deref()), (24, Some("warning")));
+    assert_eq!(
+        (script.code, host.result().as_deref()),
+        (24, Some("warning"))
+    );
 }
 
 #[test]
 #[ignore = "needs borg"]
 fn an_archive_of_a_real_borg_without_its_folder_is_incomplete() {
     let host = Host::new();
-    let (repository, base) = (host.path("borg"), format!("BORG_BASE_DIR={}", host.path("base")));
+    let (repository, base) = (
+        host.path("borg"),
+        format!("BORG_BASE_DIR={}", host.path("base")),
+    );
     assert!(
-        Command::new("env").args([&base, "borg", "init", "-e", "none", &repository]).status().expect("env").success()
+        Command::new("env")
+            .args([&base, "borg", "init", "-e", "none", &repository])
+            .status()
+            .expect("env")
+            .success()
     );
     for (archive, path, expected) in [
         ("one", "config.yaml", (0, "ok")),
@@ -142,8 +215,23 @@ fn an_archive_of_a_real_borg_without_its_folder_is_incomplete() {
         ("two", "config.yaml", (2, "failed")),
     ] {
         let (archive, lock) = (format!("{repository}::{archive}"), host.path("lock"));
-        let ran = host.run(&["flock", "-n", &lock, "env", &base, "borg", "create", &archive, &host.path(path)]);
-        assert_eq!((ran.code, host.result().as_deref()), (expected.0, Some(expected.1)), "{}", ran.err);
+        let ran = host.run(&[
+            "flock",
+            "-n",
+            &lock,
+            "env",
+            &base,
+            "borg",
+            "create",
+            &archive,
+            &host.path(path),
+        ]);
+        assert_eq!(
+            (ran.code, host.result().as_deref()),
+            (expected.0, Some(expected.1)),
+            "{}",
+            ran.err
+        );
     }
 }
 
@@ -153,13 +241,30 @@ fn a_lock_that_is_held_is_not_taken_for_the_warning_of_a_real_tar() {
     let (lock, file) = (host.path("lock"), host.path("file"));
     std::fs::write(&file, vec![0; 100_000]).expect("written");
     let grow = format!("--checkpoint-action=exec=echo >> {file}");
-    let tar = ["tar", "cf", &host.path("a.tar"), "--checkpoint=1", &grow, &file];
+    let tar = [
+        "tar",
+        "cf",
+        &host.path("a.tar"),
+        "--checkpoint=1",
+        &grow,
+        &file,
+    ];
     let changed = host.run(&[&["nice"], &tar[..]].concat());
-    assert_eq!((changed.code, host.result().as_deref()), (1, Some("warning")), "{}", changed.err);
+    assert_eq!(
+        (changed.code, host.result().as_deref()),
+        (1, Some("warning")),
+        "{}",
+        changed.err
+    );
     let held = std::fs::File::create(&lock).expect("created");
     held.lock().expect("locked");
     let refused = host.run(&[&["flock", "-w", "0", &lock], &tar[..]].concat());
-    assert_eq!((refused.code, host.result().as_deref()), (1, Some("failed")), "{}", refused.err);
+    assert_eq!(
+        (refused.code, host.result().as_deref()),
+        (1, Some("failed")),
+        "{}",
+        refused.err
+    );
 }
 
 #[test]
@@ -172,15 +277,24 @@ fn a_job_that_is_killed_has_failed() {
 #[test]
 fn two_runs_at_the_same_time_do_not_disturb_each_other() {
     let host = Host::new();
-    let runs = [host.start("echo up; read end; exit 12"), host.start("echo up; read end; exit 0")];
+    let runs = [
+        host.start("echo up; read end; exit 12"),
+        host.start("echo up; read end; exit 0"),
+    ];
     for (mut run, code) in runs.into_iter().zip([12, 0]) {
         let page = host.page();
-        assert!(page.contains("backup_running_since_timestamp_seconds{}"), "{page}");
+        assert!(
+            page.contains("backup_running_since_timestamp_seconds{}"),
+            "{page}"
+        );
         drop(run.stdin.take());
         assert_eq!(ended(run).code(), Some(code));
     }
     let page = host.page();
-    assert!(!page.contains("backup_running_since_timestamp_seconds{}"), "{page}");
+    assert!(
+        !page.contains("backup_running_since_timestamp_seconds{}"),
+        "{page}"
+    );
     assert_eq!(host.result().as_deref(), Some("ok"));
 }
 
@@ -194,7 +308,11 @@ fn a_run_has_failed_once_nobody_can_report_its_end() {
     let input = child.stdin.take();
     ended(child);
     assert_eq!(host.result().as_deref(), Some("failed"));
-    assert!(!host.page().contains("backup_running_since_timestamp_seconds{}"));
+    assert!(
+        !host
+            .page()
+            .contains("backup_running_since_timestamp_seconds{}")
+    );
     // The job went on until here.
     drop(input);
 }
@@ -214,19 +332,38 @@ fn a_signal_reaches_the_job_which_decides_how_it_ends() {
 #[test]
 fn a_name_that_the_exporter_does_not_know_is_told_at_once() {
     let host = Host::new();
-    let ran = run(&[&host.job()[..5], &["--target", "phtoos", "true"].map(str::to_owned)].concat());
+    let ran = run(&[
+        &host.job()[..5],
+        &["--target", "phtoos", "true"].map(str::to_owned),
+    ]
+    .concat());
     assert_eq!(ran.code, 0);
-    assert!(ran.err.contains("nobody watches phtoos") && ran.err.contains("photos"), "{}", ran.err);
+    assert!(
+        ran.err.contains("nobody watches phtoos") && ran.err.contains("photos"),
+        "{}",
+        ran.err
+    );
 }
 
 #[test]
 fn a_job_runs_where_nothing_can_be_recorded() {
     let host = Host::new();
-    let arguments =
-        ["run", "--state-dir", "/dev/null/state", "--config", &host.path("config.yaml"), "--target", "photos"];
+    let arguments = [
+        "run",
+        "--state-dir",
+        "/dev/null/state",
+        "--config",
+        &host.path("config.yaml"),
+        "--target",
+        "photos",
+    ];
     let ran = run(&[&arguments[..], &["sh", "-c", "echo out; exit 3"]].concat());
     assert_eq!((ran.code, ran.out.as_str()), (3, "out\n"));
-    assert!(ran.err.contains("not recorded") && ran.err.contains("/dev/null/state/runs/photos"), "{}", ran.err);
+    assert!(
+        ran.err.contains("not recorded") && ran.err.contains("/dev/null/state/runs/photos"),
+        "{}",
+        ran.err
+    );
 }
 
 /// The job itself fills the disk on which its record is, as a dump to the system's disk does.
@@ -243,10 +380,30 @@ fn the_end_of_a_run_is_recorded_on_a_full_disk() {
         ls "$1"/runs/photos | wc -l"#;
     let binary = env!("CARGO_BIN_EXE_gjallarhorn-exporter");
     let mut command = Command::new("unshare");
-    command.args(["--user", "--map-root-user", "--mount", "sh", "-c", script, "sh"]).arg(host.0.path()).arg(binary);
+    command
+        .args([
+            "--user",
+            "--map-root-user",
+            "--mount",
+            "sh",
+            "-c",
+            script,
+            "sh",
+        ])
+        .arg(host.0.path())
+        .arg(binary);
     let output = command.output().expect("unshare of util-linux");
-    let (out, err) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-    assert!(out.contains("exit-code: 0\nresult: ok\n") && out.contains("first 0\n"), "{out}{err}");
+    let (out, err) = (
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr),
+    );
+    assert!(
+        out.contains("exit-code: 0\nresult: ok\n") && out.contains("first 0\n"),
+        "{out}{err}"
+    );
     assert!(out.ends_with("second 5\n1\n"), "{out}{err}");
-    assert!(err.contains("not recorded") && err.contains("No space left on device"), "{err}");
+    assert!(
+        err.contains("not recorded") && err.contains("No space left on device"),
+        "{err}"
+    );
 }

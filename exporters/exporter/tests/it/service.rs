@@ -14,7 +14,9 @@ fn state() -> tempfile::TempDir {
 /// The arguments for a machine where no role finds anything.
 fn bare(state: &tempfile::TempDir) -> Vec<String> {
     let folder = state.path().display().to_string();
-    ["--root", &folder, "--state-dir", &folder].map(String::from).to_vec()
+    ["--root", &folder, "--state-dir", &folder]
+        .map(String::from)
+        .to_vec()
 }
 
 #[test]
@@ -30,14 +32,31 @@ fn sigterm_ends_it_and_frees_the_port() {
 #[test]
 fn commands_read_the_pools_beside_a_service_with_the_same_state_folder() {
     let state = state();
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../common/zfs/fixtures/2.3.9/healthy");
-    let arguments = ["--role", "zfs", "--root", root, "--state-dir", state.path().to_str().unwrap()];
+    let root = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../common/zfs/fixtures/2.3.9/healthy"
+    );
+    let arguments = [
+        "--role",
+        "zfs",
+        "--root",
+        root,
+        "--state-dir",
+        state.path().to_str().unwrap(),
+    ];
     let service = Service::start(&arguments);
     service.ready();
-    for (command, expected) in [("explain", "can lose 2"), ("once", "zfs_pool_size_bytes{"), ("explain", "can lose 2")]
-    {
+    for (command, expected) in [
+        ("explain", "can lose 2"),
+        ("once", "zfs_pool_size_bytes{"),
+        ("explain", "can lose 2"),
+    ] {
         let ran = run(&[&[command][..], &arguments].concat());
-        assert!(ran.out.contains(expected) && !ran.out.contains("is still stuck"), "{command}: {}", ran.out);
+        assert!(
+            ran.out.contains(expected) && !ran.out.contains("is still stuck"),
+            "{command}: {}",
+            ran.out
+        );
     }
 }
 
@@ -53,7 +72,10 @@ fn an_invalid_file_at_reload_changes_nothing_and_is_logged() {
 
     service.signal(Signal::SIGHUP);
     let line = service.log_line("zsf");
-    assert!(line.contains("level=error") && line.contains("config.yaml:1"), "{line}");
+    assert!(
+        line.contains("level=error") && line.contains("config.yaml:1"),
+        "{line}"
+    );
     let (status, body) = service.ask("POST", "/-/reload");
     assert_eq!(status, "HTTP/1.1 500 Internal Server Error");
     assert!(body.contains("zsf"), "{body}");
@@ -61,7 +83,10 @@ fn an_invalid_file_at_reload_changes_nothing_and_is_logged() {
 
     fs::write(&file, "zfs: {}\n").expect("written");
     let (status, body) = service.ask("POST", "/-/reload");
-    assert_eq!((status.as_str(), body.trim()), ("HTTP/1.1 200 OK", "nothing has changed"));
+    assert_eq!(
+        (status.as_str(), body.trim()),
+        ("HTTP/1.1 200 OK", "nothing has changed")
+    );
 }
 
 #[test]
@@ -73,7 +98,12 @@ fn a_port_in_use_is_reported_with_a_command_that_shows_the_other_program() {
     arguments.extend(["--web.listen-address".into(), address.clone()]);
     let ran = run(&arguments);
     assert_eq!(ran.code, 1);
-    for part in [format!("listen on {address}").as_str(), "another program", "sudo ss -ltnp", "--web.listen-address"] {
+    for part in [
+        format!("listen on {address}").as_str(),
+        "another program",
+        "sudo ss -ltnp",
+        "--web.listen-address",
+    ] {
         assert!(ran.err.contains(part), "{part} in {}", ran.err);
     }
 }
@@ -81,12 +111,24 @@ fn a_port_in_use_is_reported_with_a_command_that_shows_the_other_program() {
 #[test]
 fn a_scrape_starts_no_process_and_no_thread() {
     let state = state();
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../common/zfs/fixtures/2.3.9/disk-gone");
-    let service = Service::start(&["--root", root, "--state-dir", &state.path().display().to_string()]);
+    let root = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../common/zfs/fixtures/2.3.9/disk-gone"
+    );
+    let service = Service::start(&[
+        "--root",
+        root,
+        "--state-dir",
+        &state.path().display().to_string(),
+    ]);
     service.ready();
     service.page();
     let before = service.started();
-    assert_eq!(before.1.split_whitespace().count(), 1, "the child that asks the kernel");
+    assert_eq!(
+        before.1.split_whitespace().count(),
+        1,
+        "the child that asks the kernel"
+    );
     for _ in 0..20 {
         assert!(service.page().contains("zfs_vdev_state"));
     }
@@ -101,5 +143,8 @@ fn the_service_has_a_landing_page_and_health_checks() {
     service.ready();
     let (status, landing) = service.ask("GET", "/");
     assert_eq!(status, "HTTP/1.1 200 OK");
-    assert!(landing.contains("gjallarhorn-exporter") && landing.contains("/metrics"), "{landing}");
+    assert!(
+        landing.contains("gjallarhorn-exporter") && landing.contains("/metrics"),
+        "{landing}"
+    );
 }

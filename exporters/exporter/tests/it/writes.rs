@@ -1,11 +1,13 @@
-//! Commands that write files, on a file system that is full, read-only or has the file as a mount point: nothing is lost.
+//! Commands that write files, on a file system that is full, read-only or has the file as a mount
+//! point: nothing is lost.
 
 use std::process::Command;
 
-/// A host whose /etc is a small file system with 4 KiB of configuration and a cron job that `setup` offers to watch. Its
-/// `systemctl` cannot restart, so `setup` ends after it has written.
+/// A host whose /etc is a small file system with 4 KiB of configuration and a cron job that `setup`
+/// offers to watch. Its `systemctl` cannot restart, so `setup` ends after it has written.
 ///
-/// `refused TEXT ARGUMENT...` runs the program, which must fail with this text and leave /etc as it was.
+/// `refused TEXT ARGUMENT...` runs the program, which must fail with this text and leave /etc as it
+/// was.
 const HOST: &str = r#"
     exporter=$1 work=$2
     mkdir "$work/bin" && PATH=$work/bin:$PATH
@@ -36,10 +38,25 @@ const HOST: &str = r#"
 fn on_host(script: &str) {
     let work = tempfile::tempdir().expect("a folder");
     let mut command = Command::new("unshare");
-    command.args(["--user", "--map-root-user", "--mount", "--net", "sh", "-euxc", &format!("{HOST}{script}"), "sh"]);
-    let output = command.arg(env!("CARGO_BIN_EXE_gjallarhorn-exporter")).arg(work.path()).output();
+    command.args([
+        "--user",
+        "--map-root-user",
+        "--mount",
+        "--net",
+        "sh",
+        "-euxc",
+        &format!("{HOST}{script}"),
+        "sh",
+    ]);
+    let output = command
+        .arg(env!("CARGO_BIN_EXE_gjallarhorn-exporter"))
+        .arg(work.path())
+        .output();
     let output = output.expect("unshare of util-linux");
-    let (out, err) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    let (out, err) = (
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr),
+    );
     assert!(output.status.success(), "{err}{out}");
 }
 

@@ -1,4 +1,5 @@
-//! A DNS question for the address of a name, and the header of the answer. Format: RFC 1035, section 4.
+//! A DNS question for the address of a name, and the header of the answer. Format: RFC 1035,
+//! section 4.
 
 /// Bytes of the header of a message.
 const HEADER: usize = 12;
@@ -16,7 +17,8 @@ pub enum Answer {
     Failed(&'static str),
 }
 
-/// The question for the IPv4 address of `name`, whose labels have 1 to 63 letters. `id` returns in the answer.
+/// The question for the IPv4 address of `name`, whose labels have 1 to 63 letters. `id` returns in
+/// the answer.
 #[must_use]
 pub fn question(id: u16, name: &str) -> Vec<u8> {
     let header = [id, RECURSIVE, 1, 0, 0, 0];
@@ -33,7 +35,12 @@ pub fn question(id: u16, name: &str) -> Vec<u8> {
 /// Reads the header of an answer; `None` if the message is not the answer to question `id`.
 #[must_use]
 pub fn answer(id: u16, message: &[u8]) -> Option<Answer> {
-    let word = |at: usize| Some(u16::from_be_bytes([*message.get(at)?, *message.get(at + 1)?]));
+    let word = |at: usize| {
+        Some(u16::from_be_bytes([
+            *message.get(at)?,
+            *message.get(at + 1)?,
+        ]))
+    };
     let flags = word(2).filter(|flags| message.len() >= HEADER && flags & IS_ANSWER != 0)?;
     (word(0)? == id).then_some(match flags & 0xf {
         0 => Answer::Resolved,
@@ -60,12 +67,31 @@ mod tests {
 
     #[test]
     fn only_the_answer_to_the_question_counts() {
-        let message = |flags: [u8; 2]| [&[0x12, 0x34][..], &flags, &[0, 1, 0, 1, 0, 0, 0, 0]].concat();
-        assert_eq!(answer(0x1234, &message([0x81, 0x80])), Some(Answer::Resolved));
-        assert_eq!(answer(0x1234, &message([0x81, 0x82])), Some(Answer::Failed("SERVFAIL")));
-        assert_eq!(answer(0x1235, &message([0x81, 0x80])), None, "another question");
-        assert_eq!(answer(0x1234, &question(0x1234, "a")), None, "the question itself");
-        assert_eq!(answer(0x1234, &message([0x81, 0x80])[..11]), None, "too short");
+        let message =
+            |flags: [u8; 2]| [&[0x12, 0x34][..], &flags, &[0, 1, 0, 1, 0, 0, 0, 0]].concat();
+        assert_eq!(
+            answer(0x1234, &message([0x81, 0x80])),
+            Some(Answer::Resolved)
+        );
+        assert_eq!(
+            answer(0x1234, &message([0x81, 0x82])),
+            Some(Answer::Failed("SERVFAIL"))
+        );
+        assert_eq!(
+            answer(0x1235, &message([0x81, 0x80])),
+            None,
+            "another question"
+        );
+        assert_eq!(
+            answer(0x1234, &question(0x1234, "a")),
+            None,
+            "the question itself"
+        );
+        assert_eq!(
+            answer(0x1234, &message([0x81, 0x80])[..11]),
+            None,
+            "too short"
+        );
     }
 
     proptest! {

@@ -1,5 +1,5 @@
-//! Parsers for files of the host and for what servers answer. Pure functions without files, clocks or sockets, so that tests and
-//! fuzzers can call them.
+//! Parsers for files of the host and for what servers answer. Pure functions without files, clocks
+//! or sockets, so that tests and fuzzers can call them.
 
 pub mod dmi;
 pub mod dns;

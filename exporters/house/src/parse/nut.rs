@@ -1,5 +1,5 @@
-//! The text protocol of `upsd`, the server of Network UPS Tools. Format: the chapter "Network protocol information" of NUT's
-//! developer guide.
+//! The text protocol of `upsd`, the server of Network UPS Tools. Format: the chapter "Network
+//! protocol information" of NUT's developer guide.
 
 use crate::labels::Flag;
 
@@ -28,13 +28,18 @@ pub enum Refusal {
 /// Whether an answer to a `LIST` command is complete after this line.
 #[must_use]
 pub fn is_last(line: &str) -> bool {
-    line.starts_with("END LIST ") || !["BEGIN LIST ", "VAR ", "UPS "].iter().any(|start| line.starts_with(start))
+    line.starts_with("END LIST ")
+        || !["BEGIN LIST ", "VAR ", "UPS "]
+            .iter()
+            .any(|start| line.starts_with(start))
 }
 
 /// The names of the UPSes in the answer to `LIST UPS`.
 #[must_use]
 pub fn names(text: &str) -> Vec<String> {
-    let names = text.lines().filter_map(|line| line.strip_prefix("UPS ")?.split(' ').next());
+    let names = text
+        .lines()
+        .filter_map(|line| line.strip_prefix("UPS ")?.split(' ').next());
     names.map(str::to_owned).collect()
 }
 
@@ -45,16 +50,43 @@ pub fn names(text: &str) -> Vec<String> {
 pub fn ups(text: &str) -> Result<Ups, Refusal> {
     if let Some(error) = text.strip_prefix("ERR ") {
         let error = error.lines().next().unwrap_or_default();
-        return Err(Refusal::Error(error.chars().filter(|letter| letter.is_ascii_graphic()).take(60).collect()));
+        return Err(Refusal::Error(
+            error
+                .chars()
+                .filter(|letter| letter.is_ascii_graphic())
+                .take(60)
+                .collect(),
+        ));
     }
     let value = |name: &str| {
-        let values = text.lines().filter_map(|line| line.strip_prefix("VAR ")?.split_once(' ')?.1.split_once(' '));
-        values.filter(|(key, _)| *key == name).map(|(_, value)| value.trim_matches('"')).next()
+        let values = text.lines().filter_map(|line| {
+            line.strip_prefix("VAR ")?
+                .split_once(' ')?
+                .1
+                .split_once(' ')
+        });
+        values
+            .filter(|(key, _)| *key == name)
+            .map(|(_, value)| value.trim_matches('"'))
+            .next()
     };
-    let number = |name: &str| value(name)?.parse().ok().filter(|number| (0.0..1e9).contains(number));
-    let status = value("ups.status").filter(|_| text.lines().last().is_some_and(|line| line.starts_with("END LIST ")));
+    let number = |name: &str| {
+        value(name)?
+            .parse()
+            .ok()
+            .filter(|number| (0.0..1e9).contains(number))
+    };
+    let status = value("ups.status").filter(|_| {
+        text.lines()
+            .last()
+            .is_some_and(|line| line.starts_with("END LIST "))
+    });
     Ok(Ups {
-        status: status.ok_or(Refusal::Malformed)?.split(' ').filter_map(Flag::of_word).collect(),
+        status: status
+            .ok_or(Refusal::Malformed)?
+            .split(' ')
+            .filter_map(Flag::of_word)
+            .collect(),
         charge: number("battery.charge").map(|percent: f64| percent / 100.0),
         runtime: number("battery.runtime"),
         load: number("ups.load").map(|percent: f64| percent / 100.0),
@@ -80,15 +112,28 @@ mod tests {
             load: Some(0.125),
         };
         assert_eq!(ups(ANSWER), Ok(expected));
-        assert!(ANSWER.lines().map(is_last).eq([false, false, false, false, false, false, true]));
+        assert!(
+            ANSWER
+                .lines()
+                .map(is_last)
+                .eq([false, false, false, false, false, false, true])
+        );
     }
 
     #[test]
     fn a_silent_ups_is_no_report() {
-        assert_eq!(ups("ERR DATA-STALE\n"), Err(Refusal::Error("DATA-STALE".into())));
+        assert_eq!(
+            ups("ERR DATA-STALE\n"),
+            Err(Refusal::Error("DATA-STALE".into()))
+        );
         assert!(is_last("ERR DATA-STALE") && is_last("SSH-2.0-OpenSSH_9.2"));
         let without_end = ANSWER.trim_end_matches("END LIST VAR rack\n");
-        for bad in ["", "SSH-2.0-OpenSSH_9.2\n", "BEGIN LIST VAR rack\nEND LIST VAR rack\n", without_end] {
+        for bad in [
+            "",
+            "SSH-2.0-OpenSSH_9.2\n",
+            "BEGIN LIST VAR rack\nEND LIST VAR rack\n",
+            without_end,
+        ] {
             assert_eq!(ups(bad), Err(Refusal::Malformed), "{bad}");
         }
     }

@@ -26,7 +26,13 @@ mod tests {
     fn comments_and_other_lines_are_skipped() {
         let text = "# nameserver 1.2.3.4\nsearch lan\nnameserver 192.168.1.2 # Pi-hole\nnameserver fe80::1%eth0\n\
                     nameserver\t2001:db8::1\noptions edns0\nnameserver\n";
-        assert_eq!(addresses(text).iter().map(ToString::to_string).collect::<Vec<_>>(), ["192.168.1.2", "2001:db8::1"]);
+        assert_eq!(
+            addresses(text)
+                .iter()
+                .map(ToString::to_string)
+                .collect::<Vec<_>>(),
+            ["192.168.1.2", "2001:db8::1"]
+        );
         assert!(addresses("").is_empty());
     }
 

@@ -1,5 +1,5 @@
-//! `/proc/net/route`: the IPv4 routes. Format: `fib_route_seq_show` of the kernel; addresses are hexadecimal numbers in the byte
-//! order of the machine.
+//! `/proc/net/route`: the IPv4 routes. Format: `fib_route_seq_show` of the kernel; addresses are
+//! hexadecimal numbers in the byte order of the machine.
 
 use std::net::Ipv4Addr;
 
@@ -27,7 +27,8 @@ mod tests {
 
     use super::*;
 
-    const HEAD: &str = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n";
+    const HEAD: &str =
+        "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n";
 
     #[test]
     fn the_default_route_with_the_lowest_metric_counts() {
@@ -39,7 +40,12 @@ mod tests {
         );
         assert_eq!(gateway(&text), Some(Ipv4Addr::new(192, 168, 1, 254)));
         assert_eq!(gateway(HEAD), None);
-        assert_eq!(gateway(&format!("{HEAD}ppp0\t00000000\t00000000\t0001\t0\t0\t0\t00000000\t0\t0\t0\n")), None);
+        assert_eq!(
+            gateway(&format!(
+                "{HEAD}ppp0\t00000000\t00000000\t0001\t0\t0\t0\t00000000\t0\t0\t0\n"
+            )),
+            None
+        );
     }
 
     proptest! {

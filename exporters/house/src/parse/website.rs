@@ -8,7 +8,10 @@ use x509_cert::der::Decode as _;
 pub fn status(line: &[u8]) -> Option<u16> {
     let line = std::str::from_utf8(line).ok()?;
     let status = line.strip_prefix("HTTP/1.")?.get(2..5)?;
-    status.parse().ok().filter(|status| (100..600).contains(status))
+    status
+        .parse()
+        .ok()
+        .filter(|status| (100..600).contains(status))
 }
 
 /// Whether a website with this status works. One that asks for a login does.
@@ -21,7 +24,14 @@ pub fn is_good(status: u16) -> bool {
 #[must_use]
 pub fn expiry(der: &[u8]) -> Option<u64> {
     let certificate = Certificate::from_der(der).ok()?;
-    Some(certificate.tbs_certificate().validity().not_after.to_unix_duration().as_secs())
+    Some(
+        certificate
+            .tbs_certificate()
+            .validity()
+            .not_after
+            .to_unix_duration()
+            .as_secs(),
+    )
 }
 
 #[cfg(test)]
@@ -34,9 +44,14 @@ mod tests {
     fn the_status_is_read_strictly() {
         assert_eq!(status(b"HTTP/1.1 200 OK\r\n"), Some(200));
         assert_eq!(status(b"HTTP/1.0 503 \r\n"), Some(503));
-        for bad in
-            [&b"HTTP/2 200\r\n"[..], b"SSH-2.0-OpenSSH_9.2\r\n", b"HTTP/1.1 ", b"HTTP/1.1 abc", b"HTTP/1.1 999", b""]
-        {
+        for bad in [
+            &b"HTTP/2 200\r\n"[..],
+            b"SSH-2.0-OpenSSH_9.2\r\n",
+            b"HTTP/1.1 ",
+            b"HTTP/1.1 abc",
+            b"HTTP/1.1 999",
+            b"",
+        ] {
             assert_eq!(status(bad), None, "{bad:?}");
         }
     }

@@ -43,12 +43,17 @@ impl Host {
 }
 
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_790_100_000 + seconds), Duration::from_secs(10_000 + seconds))
+    Timestamp::at(
+        Duration::from_secs(1_790_100_000 + seconds),
+        Duration::from_secs(10_000 + seconds),
+    )
 }
 
 /// The samples of a page without those of times, which differ.
 fn samples(page: &str) -> Vec<&str> {
-    page.lines().filter(|line| !line.starts_with('#') && !line.contains("_duration_")).collect()
+    page.lines()
+        .filter(|line| !line.starts_with('#') && !line.contains("_duration_"))
+        .collect()
 }
 
 #[test]
@@ -78,11 +83,17 @@ fn a_disk_with_errors_and_unwatched_memory_are_on_the_page() {
 /// Both are 0, but only one of them is a fact.
 #[test]
 fn an_unreadable_file_gives_no_sample() {
-    let host = Host::new(&[("sys/fs/ext4/sda1/errors_count", "?\n"), ("run/udev/data/+dmi:id/folder", "")]);
+    let host = Host::new(&[
+        ("sys/fs/ext4/sda1/errors_count", "?\n"),
+        ("run/udev/data/+dmi:id/folder", ""),
+    ]);
     let stage = host.stage("");
     stage.rounds(at(0));
     assert_eq!(samples(&stage.page(at(5))), [""; 0]);
-    assert_eq!((stage.state_of(EXT4, ""), stage.state_of(super::ECC, "")), (Some("malformed"), Some("refused")));
+    assert_eq!(
+        (stage.state_of(EXT4, ""), stage.state_of(super::ECC, "")),
+        (Some("malformed"), Some("refused"))
+    );
 }
 
 #[test]
@@ -97,19 +108,45 @@ fn a_ups_that_falls_silent_has_no_status() {
     thread::scope(|scope| {
         scope.spawn(|| {
             for answer in answers {
-                server.accept().unwrap().0.write_all(answer.as_bytes()).unwrap();
+                server
+                    .accept()
+                    .unwrap()
+                    .0
+                    .write_all(answer.as_bytes())
+                    .unwrap();
             }
         });
         stage.round(UPS, at(0)).unwrap();
         let page = stage.page(at(5));
-        assert!(page.contains(&format!("house_ups_status{{ups=\"{name}\",status=\"OB\"}} 1")), "{page}");
-        assert!(page.contains(&format!("house_ups_status{{ups=\"{name}\",status=\"OL\"}} 0")), "{page}");
-        assert!(stage.role.explain(at(5)).contains("ON BATTERY (OB DISCHRG), battery 90 %, read 5 s ago"));
+        assert!(
+            page.contains(&format!(
+                "house_ups_status{{ups=\"{name}\",status=\"OB\"}} 1"
+            )),
+            "{page}"
+        );
+        assert!(
+            page.contains(&format!(
+                "house_ups_status{{ups=\"{name}\",status=\"OL\"}} 0"
+            )),
+            "{page}"
+        );
+        assert!(
+            stage
+                .role
+                .explain(at(5))
+                .contains("ON BATTERY (OB DISCHRG), battery 90 %, read 5 s ago")
+        );
         assert!(stage.round(UPS, at(30)).is_err());
     });
-    assert_eq!(samples(&stage.page(at(35))), [format!("house_ups_up{{ups=\"{name}\"}} 0")]);
+    assert_eq!(
+        samples(&stage.page(at(35))),
+        [format!("house_ups_up{{ups=\"{name}\"}} 0")]
+    );
     let text = stage.role.explain(at(35));
-    assert!(text.contains("a power cut would not be noticed") && text.contains("DATA-STALE"), "{text}");
+    assert!(
+        text.contains("a power cut would not be noticed") && text.contains("DATA-STALE"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -121,21 +158,51 @@ fn the_router_is_remembered_when_its_route_is_gone() {
     stage.round(NETWORK, at(0)).unwrap();
     host.write("proc/net/route", "Iface\n");
     stage.round(NETWORK, at(30)).unwrap();
-    let is_up = |layer, target| format!("house_probe_success{{layer=\"{layer}\",target=\"{target}\"}} 1");
-    assert_eq!(samples(&stage.page(at(30))), [is_up("gateway", "127.0.0.1"), is_up("internet", "127.0.0.2")]);
+    let is_up =
+        |layer, target| format!("house_probe_success{{layer=\"{layer}\",target=\"{target}\"}} 1");
+    assert_eq!(
+        samples(&stage.page(at(30))),
+        [
+            is_up("gateway", "127.0.0.1"),
+            is_up("internet", "127.0.0.2")
+        ]
+    );
     let without = Host::new(&[("proc/net/route", "Iface\n")]).stage("network: {internet: []}");
-    assert_eq!(without.round(NETWORK, at(0)).unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(
+        without.round(NETWORK, at(0)).unwrap_err().kind,
+        FailureKind::Absent
+    );
 }
 
 #[test]
 fn a_router_that_cannot_be_asked_is_not_called_dead() {
-    let probe =
-        |how, outcome| [Probe { layer: Layer::Gateway, target: "192.168.1.1".into(), how, outcome, expiry: None }];
+    let probe = |how, outcome| {
+        [Probe {
+            layer: Layer::Gateway,
+            target: "192.168.1.1".into(),
+            how,
+            outcome,
+            expiry: None,
+        }]
+    };
     let silent = || Err(std::io::ErrorKind::TimedOut.into());
     let stage = Host::new(&[]).stage("");
-    assert!(stage.role.never_answered(&probe("ping", silent())).is_none());
+    assert!(
+        stage
+            .role
+            .never_answered(&probe("ping", silent()))
+            .is_none()
+    );
     let failure = stage.role.never_answered(&probe("TCP", silent())).unwrap();
     assert_eq!(failure.kind, FailureKind::Denied);
-    assert!(stage.role.never_answered(&probe("TCP", Ok(Duration::ZERO))).is_none());
-    assert!(stage.role.never_answered(&probe("TCP", silent())).is_none(), "it has answered before");
+    assert!(
+        stage
+            .role
+            .never_answered(&probe("TCP", Ok(Duration::ZERO)))
+            .is_none()
+    );
+    assert!(
+        stage.role.never_answered(&probe("TCP", silent())).is_none(),
+        "it has answered before"
+    );
 }

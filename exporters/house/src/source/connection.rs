@@ -17,7 +17,10 @@ impl Deadline {
     /// A deadline that passes after `timeout`.
     #[must_use]
     pub fn after(timeout: Duration) -> Deadline {
-        Deadline { began: Timestamp::now(), timeout }
+        Deadline {
+            began: Timestamp::now(),
+            timeout,
+        }
     }
 
     /// The time that is left.
@@ -26,7 +29,11 @@ impl Deadline {
     /// `TimedOut`: none.
     pub fn left(self) -> io::Result<Duration> {
         let left = self.timeout.saturating_sub(self.began.elapsed());
-        if left.is_zero() { Err(timed_out()) } else { Ok(left) }
+        if left.is_zero() {
+            Err(timed_out())
+        } else {
+            Ok(left)
+        }
     }
 }
 
@@ -42,7 +49,8 @@ pub struct Connection {
 }
 
 impl Connection {
-    /// Connects to the first address of `host` that accepts. Resolving the name has the deadline of the system's resolver.
+    /// Connects to the first address of `host` that accepts. Resolving the name has the deadline of
+    /// the system's resolver.
     ///
     /// # Errors
     /// The name has no address, or none of them accepts.
@@ -53,7 +61,8 @@ impl Connection {
             let share = deadline.left()? / u32::try_from(addresses.len() - index).unwrap_or(1);
             match TcpStream::connect_timeout(address, share.max(Duration::from_millis(1))) {
                 Ok(stream) => {
-                    // Otherwise a message waits until the server has confirmed the one before, which may take 40 ms.
+                    // Otherwise a message waits until the server has confirmed the one before,
+                    // which may take 40 ms.
                     stream.set_nodelay(true)?;
                     return Ok(Connection { stream, deadline });
                 }
@@ -66,7 +75,13 @@ impl Connection {
 
 /// A timeout of the socket has the error `WouldBlock`, which says nothing to people.
 fn in_time<T>(outcome: io::Result<T>) -> io::Result<T> {
-    outcome.map_err(|error| if error.kind() == io::ErrorKind::WouldBlock { timed_out() } else { error })
+    outcome.map_err(|error| {
+        if error.kind() == io::ErrorKind::WouldBlock {
+            timed_out()
+        } else {
+            error
+        }
+    })
 }
 
 impl Read for Connection {
@@ -98,12 +113,27 @@ mod tests {
     fn a_silent_server_ends_at_the_deadline() {
         let server = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = server.local_addr().unwrap().port();
-        let mut connection = Connection::open("127.0.0.1", port, Deadline::after(Duration::from_millis(50))).unwrap();
+        let mut connection = Connection::open(
+            "127.0.0.1",
+            port,
+            Deadline::after(Duration::from_millis(50)),
+        )
+        .unwrap();
         assert!(connection.stream.nodelay().unwrap());
-        assert_eq!(connection.read(&mut [0; 9]).unwrap_err().kind(), io::ErrorKind::TimedOut);
-        assert_eq!(connection.write(b"x").unwrap_err().kind(), io::ErrorKind::TimedOut, "nothing is left of the time");
+        assert_eq!(
+            connection.read(&mut [0; 9]).unwrap_err().kind(),
+            io::ErrorKind::TimedOut
+        );
+        assert_eq!(
+            connection.write(b"x").unwrap_err().kind(),
+            io::ErrorKind::TimedOut,
+            "nothing is left of the time"
+        );
         drop(server);
         let refused = Connection::open("127.0.0.1", port, Deadline::after(Duration::from_secs(5)));
-        assert_eq!(refused.unwrap_err().kind(), io::ErrorKind::ConnectionRefused);
+        assert_eq!(
+            refused.unwrap_err().kind(),
+            io::ErrorKind::ConnectionRefused
+        );
     }
 }

@@ -30,9 +30,14 @@ pub fn resolve(server: SocketAddr, name: &str, timeout: Duration) -> io::Result<
     let mut message = [0; 512];
     loop {
         socket.set_read_timeout(Some(deadline.left()?))?;
-        match socket.recv(&mut message).map(|length| dns::answer(id, &message[..length])) {
+        match socket
+            .recv(&mut message)
+            .map(|length| dns::answer(id, &message[..length]))
+        {
             Ok(Some(Answer::Resolved)) => return Ok(began.elapsed()),
-            Ok(Some(Answer::Failed(code))) => return Err(io::Error::other(format!("the server answers {code}"))),
+            Ok(Some(Answer::Failed(code))) => {
+                return Err(io::Error::other(format!("the server answers {code}")));
+            }
             Err(error) if error.kind() != io::ErrorKind::WouldBlock => return Err(error),
             _ => {}
         }
@@ -68,7 +73,10 @@ mod tests {
     fn a_server_must_resolve_the_name() {
         assert!(answered(0).is_ok());
         assert!(answered(2).unwrap_err().to_string().contains("SERVFAIL"));
-        let nobody = UdpSocket::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        let nobody = UdpSocket::bind("127.0.0.1:0")
+            .unwrap()
+            .local_addr()
+            .unwrap();
         let error = resolve(nobody, "example.com", Duration::from_secs(5)).unwrap_err();
         assert_eq!(error.kind(), io::ErrorKind::ConnectionRefused);
     }

@@ -1,6 +1,8 @@
-//! The errors of ext4, from `/sys/fs/ext4/DEVICE` (Documentation/ABI/testing/sysfs-fs-ext4 of the kernel).
+//! The errors of ext4, from `/sys/fs/ext4/DEVICE` (Documentation/ABI/testing/sysfs-fs-ext4 of the
+//! kernel).
 //!
-//! Since Linux 6.12 a file system that became read-only after an error is still mounted `rw`, so these files are the only sign.
+//! Since Linux 6.12 a file system that became read-only after an error is still mounted `rw`, so
+//! these files are the only sign.
 
 use std::path::Path;
 
@@ -44,15 +46,33 @@ pub fn read(root: &Root) -> Result<Vec<Filesystem>, Failure> {
 /// The folder cannot be read.
 pub fn devices(root: &Root) -> Result<Vec<String>, Failure> {
     // Beside the folders of the devices there is one that lists the features of ext4.
-    Ok(root.list(FOLDER)?.into_iter().filter(|name| name != "features").collect())
+    Ok(root
+        .list(FOLDER)?
+        .into_iter()
+        .filter(|name| name != "features")
+        .collect())
 }
 
-/// Each device with its mount point, as far as that can be read. Without it, an alert knows the file system by its device.
-pub(crate) fn mount_points<'a>(root: &Root, filesystems: &'a [Filesystem]) -> Vec<(&'a str, String)> {
-    let Ok(mountinfo) = root.read(root.mountinfo(), MOUNTS_LIMIT) else { return Vec::new() };
+/// Each device with its mount point, as far as that can be read. Without it, an alert knows the
+/// file system by its device.
+pub(crate) fn mount_points<'a>(
+    root: &Root,
+    filesystems: &'a [Filesystem],
+) -> Vec<(&'a str, String)> {
+    let Ok(mountinfo) = root.read(root.mountinfo(), MOUNTS_LIMIT) else {
+        return Vec::new();
+    };
     let with_point = |filesystem: &'a Filesystem| {
-        let number = root.read(&format!("sys/class/block/{}/dev", filesystem.device), LIMIT_BYTES).ok()?;
-        Some((filesystem.device.as_str(), mounts::point_of(&mountinfo, number.trim_ascii())?))
+        let number = root
+            .read(
+                &format!("sys/class/block/{}/dev", filesystem.device),
+                LIMIT_BYTES,
+            )
+            .ok()?;
+        Some((
+            filesystem.device.as_str(),
+            mounts::point_of(&mountinfo, number.trim_ascii())?,
+        ))
     };
     filesystems.iter().filter_map(with_point).collect()
 }
@@ -60,13 +80,19 @@ pub(crate) fn mount_points<'a>(root: &Root, filesystems: &'a [Filesystem]) -> Ve
 fn filesystem(root: &Root, device: &str) -> Result<Filesystem, Failure> {
     let errors = number(root, device, "errors_count")?;
     let last_error = number(root, device, "last_error_time")?;
-    Ok(Filesystem { device: device.to_owned(), errors, last_error: Some(last_error).filter(|time| *time != 0) })
+    Ok(Filesystem {
+        device: device.to_owned(),
+        errors,
+        last_error: Some(last_error).filter(|time| *time != 0),
+    })
 }
 
 fn number(root: &Root, device: &str, attribute: &str) -> Result<u64, Failure> {
     let path = root.place(&Path::new(FOLDER).join(device).join(attribute));
     let text = bounded::read_attribute(&path, LIMIT_BYTES)?;
-    let number = std::str::from_utf8(&text).ok().and_then(|text| text.trim_end().parse().ok());
+    let number = std::str::from_utf8(&text)
+        .ok()
+        .and_then(|text| text.trim_end().parse().ok());
     number.ok_or_else(|| Failure::new(FailureKind::Malformed, "read", path.display().to_string()))
 }
 
@@ -86,9 +112,15 @@ mod tests {
                  40 22 253:0 /a /b rw - ext4 /dev/mapper/x rw\n41 22 253:0 / /my\\040films rw - ext4 /dev/mapper/x rw\n",
             ),
         ]);
-        let all =
-            ["mmcblk0p2", "dm-0", "sda1"].map(|name| Filesystem { device: name.into(), errors: 0, last_error: None });
-        assert_eq!(mount_points(&host.root(), &all), [("mmcblk0p2", "/".into()), ("dm-0", "/my films".into())]);
+        let all = ["mmcblk0p2", "dm-0", "sda1"].map(|name| Filesystem {
+            device: name.into(),
+            errors: 0,
+            last_error: None,
+        });
+        assert_eq!(
+            mount_points(&host.root(), &all),
+            [("mmcblk0p2", "/".into()), ("dm-0", "/my films".into())]
+        );
     }
 
     #[test]
@@ -101,8 +133,15 @@ mod tests {
             ("sys/fs/ext4/sda1/last_error_time", "0\n"),
             ("sys/fs/ext4/unmounted/x", ""),
         ]);
-        let filesystem = |device: &str, errors, last_error| Filesystem { device: device.into(), errors, last_error };
-        let expected = [filesystem("mmcblk0p2", 3, Some(1_790_000_000)), filesystem("sda1", 0, None)];
+        let filesystem = |device: &str, errors, last_error| Filesystem {
+            device: device.into(),
+            errors,
+            last_error,
+        };
+        let expected = [
+            filesystem("mmcblk0p2", 3, Some(1_790_000_000)),
+            filesystem("sda1", 0, None),
+        ];
         assert_eq!(read(&host.root()).unwrap(), expected);
         host.write("sys/fs/ext4/sda1/errors_count", "many\n");
         assert_eq!(read(&host.root()).unwrap_err().kind, FailureKind::Malformed);

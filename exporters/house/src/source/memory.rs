@@ -17,7 +17,11 @@ const LIMIT_BYTES: usize = 256 * 1024;
 /// # Errors
 /// A file exists and cannot be read.
 pub fn is_ecc_reported(root: &Root) -> Result<Option<bool>, Failure> {
-    if root.list(CONTROLLERS)?.iter().any(|name| name.starts_with("mc")) {
+    if root
+        .list(CONTROLLERS)?
+        .iter()
+        .any(|name| name.starts_with("mc"))
+    {
         return Ok(Some(true));
     }
     let firmware = absent_is(String::new(), root.text(FIRMWARE, LIMIT_BYTES))?;

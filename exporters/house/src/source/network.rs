@@ -55,30 +55,57 @@ pub fn gateway(root: &Root) -> Result<Option<IpAddr>, Failure> {
 /// # Errors
 /// Their file cannot be read.
 pub fn resolvers(root: &Root) -> Result<Vec<IpAddr>, Failure> {
-    Ok(resolvers::addresses(&absent_is(String::new(), root.text("etc/resolv.conf", LIMIT_BYTES))?))
+    Ok(resolvers::addresses(&absent_is(
+        String::new(),
+        root.text("etc/resolv.conf", LIMIT_BYTES),
+    )?))
 }
 
 /// Probes one address.
 #[must_use]
 pub fn probe(layer: Layer, address: IpAddr, network: &Network) -> Probe {
     let (how, outcome) = match layer {
-        Layer::Dns => ("DNS", dns::resolve(SocketAddr::new(address, dns::PORT), &network.name.0, TIMEOUT)),
+        Layer::Dns => (
+            "DNS",
+            dns::resolve(
+                SocketAddr::new(address, dns::PORT),
+                &network.name.0,
+                TIMEOUT,
+            ),
+        ),
         _ => {
-            let ports = if layer == Layer::Gateway { ROUTER_PORTS } else { INTERNET_PORTS };
+            let ports = if layer == Layer::Gateway {
+                ROUTER_PORTS
+            } else {
+                INTERNET_PORTS
+            };
             let (way, outcome) = reach(address, ports, TIMEOUT);
             (if way == Way::Ping { "ping" } else { "TCP" }, outcome)
         }
     };
-    Probe { layer, target: address.to_string(), how, outcome, expiry: None }
+    Probe {
+        layer,
+        target: address.to_string(),
+        how,
+        outcome,
+        expiry: None,
+    }
 }
 
-/// Calls `probe` for [`AT_ONCE`] targets at the same time, so that one without an answer does not delay the others; for fewer if the
-/// system gives no more threads. The probes are in the order of the targets.
+/// Calls `probe` for [`AT_ONCE`] targets at the same time, so that one without an answer does not
+/// delay the others; for fewer if the system gives no more threads. The probes are in the order of
+/// the targets.
 ///
 /// # Errors
 /// `lost`: a probe has panicked.
-pub fn all<T: Sync>(targets: &[T], probe: impl Fn(&T) -> Probe + Sync) -> Result<Vec<Probe>, Failure> {
-    let (waiting, probes) = (Mutex::new(targets.iter().enumerate()), Mutex::new(BTreeMap::new()));
+pub fn all<T: Sync>(
+    targets: &[T],
+    probe: impl Fn(&T) -> Probe + Sync,
+) -> Result<Vec<Probe>, Failure> {
+    let (waiting, probes) = (
+        Mutex::new(targets.iter().enumerate()),
+        Mutex::new(BTreeMap::new()),
+    );
     let next = || lock(&waiting).next();
     let work = || {
         while let Some((index, target)) = next() {
@@ -87,11 +114,18 @@ pub fn all<T: Sync>(targets: &[T], probe: impl Fn(&T) -> Probe + Sync) -> Result
         }
     };
     thread::scope(|scope| {
-        let start = |_| thread::Builder::new().name("probe".to_owned()).spawn_scoped(scope, work).ok();
+        let start = |_| {
+            thread::Builder::new()
+                .name("probe".to_owned())
+                .spawn_scoped(scope, work)
+                .ok()
+        };
         let helpers: Vec<_> = (1..targets.len().min(AT_ONCE)).map_while(start).collect();
         work();
         let lost = |_| Failure::new(FailureKind::Lost, "wait for", "the thread of a probe");
-        helpers.into_iter().try_for_each(|helper| helper.join().map_err(lost))
+        helpers
+            .into_iter()
+            .try_for_each(|helper| helper.join().map_err(lost))
     })?;
     Ok(std::mem::take(&mut *lock(&probes)).into_values().collect())
 }
@@ -112,11 +146,20 @@ mod tests {
                 together.wait();
             }
             let outcome = Ok(Duration::ZERO);
-            Probe { layer: Layer::Web, target: number.to_string(), how: "HTTP", outcome, expiry: None }
+            Probe {
+                layer: Layer::Web,
+                target: number.to_string(),
+                how: "HTTP",
+                outcome,
+                expiry: None,
+            }
         };
         let targets: Vec<usize> = (0..100).collect();
-        let probed: Vec<usize> =
-            all(&targets, probe).unwrap().iter().map(|probe| probe.target.parse().unwrap()).collect();
+        let probed: Vec<usize> = all(&targets, probe)
+            .unwrap()
+            .iter()
+            .map(|probe| probe.target.parse().unwrap())
+            .collect();
         assert_eq!((probed, lock(&threads).len()), (targets, 8));
     }
 }

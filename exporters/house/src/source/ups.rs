@@ -19,11 +19,19 @@ const LIMIT_BYTES: u64 = 64 * 1024;
 /// # Errors
 /// No `upsd` answers, or it has no current data from the UPS.
 pub fn read(ups: &UpsAddress) -> Result<Ups, Failure> {
-    let failure = |kind| Failure::new(kind, "ask", format!("upsd on {} about {}", ups.host, ups.name));
+    let failure = |kind| {
+        Failure::new(
+            kind,
+            "ask",
+            format!("upsd on {} about {}", ups.host, ups.name),
+        )
+    };
     let answer = ask(&ups.host, ups.port, &format!("LIST VAR {}\n", ups.name));
     let answer = answer.map_err(|error| failure(FailureKind::of_io(&error)).because(error))?;
     nut::ups(&answer).map_err(|refusal| match refusal {
-        Refusal::Error(error) => failure(FailureKind::Refused).because(format!("{error}{}", meaning(&error))),
+        Refusal::Error(error) => {
+            failure(FailureKind::Refused).because(format!("{error}{}", meaning(&error)))
+        }
         Refusal::Malformed => failure(FailureKind::Malformed),
     })
 }
@@ -40,7 +48,9 @@ pub fn names(host: &str, port: u16) -> io::Result<Vec<String>> {
 fn meaning(error: &str) -> &'static str {
     match error {
         "DATA-STALE" => " (the UPS no longer answers its driver: check its USB cable)",
-        "DRIVER-NOT-CONNECTED" => " (the driver does not run: see `systemctl status 'nut-driver*'`)",
+        "DRIVER-NOT-CONNECTED" => {
+            " (the driver does not run: see `systemctl status 'nut-driver*'`)"
+        }
         "UNKNOWN-UPS" => " (`upsc -l` on that host lists its UPSes)",
         _ => "",
     }
@@ -91,9 +101,13 @@ mod tests {
         assert_eq!(read_from(report).unwrap().status.len(), 1);
         let stale = chain(&read_from("ERR DATA-STALE\n").unwrap_err());
         assert!(
-            stale.contains("upsd on 127.0.0.1 about rack: refused: DATA-STALE (") && stale.contains("USB"),
+            stale.contains("upsd on 127.0.0.1 about rack: refused: DATA-STALE (")
+                && stale.contains("USB"),
             "{stale}"
         );
-        assert_eq!(read_from("220 mail ESMTP\n").unwrap_err().kind, FailureKind::Malformed);
+        assert_eq!(
+            read_from("220 mail ESMTP\n").unwrap_err().kind,
+            FailureKind::Malformed
+        );
     }
 }

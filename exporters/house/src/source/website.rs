@@ -1,6 +1,7 @@
 //! Asks a website for a page, and reads its certificate even if it is expired or not trusted.
 //!
-//! Nothing that the website sends is used but its status and the end of its certificate, so it does not matter who answers.
+//! Nothing that the website sends is used but its status and the end of its certificate, so it does
+//! not matter who answers.
 
 use std::io;
 use std::time::Duration;
@@ -29,7 +30,8 @@ pub struct Answer {
     pub expiry: Option<u64>,
 }
 
-/// Holds nothing: each probe has its own settings for TLS, so that no session is resumed with an old certificate.
+/// Holds nothing: each probe has its own settings for TLS, so that no session is resumed with an
+/// old certificate.
 #[derive(Clone, Debug)]
 pub struct Tls(());
 
@@ -48,36 +50,76 @@ impl Tls {
 pub fn ask(website: &Website, _tls: &Tls) -> Answer {
     let began = Timestamp::now();
     let (status, certificate) = match get(website) {
-        Ok(Probed { status, certificate }) => (status, certificate.map(CertificateDer::from)),
-        Err(error) => return Answer { outcome: Err(error), expiry: None },
+        Ok(Probed {
+            status,
+            certificate,
+        }) => (status, certificate.map(CertificateDer::from)),
+        Err(error) => {
+            return Answer {
+                outcome: Err(error),
+                expiry: None,
+            };
+        }
     };
-    let is_foreign =
-        |certificate| ServerName::try_from(website.host.as_str()).is_ok_and(|name| !is_for(certificate, &name));
+    let is_foreign = |certificate| {
+        ServerName::try_from(website.host.as_str()).is_ok_and(|name| !is_for(certificate, &name))
+    };
     let outcome = if certificate.as_ref().is_some_and(is_foreign) {
-        Err(io::Error::other("its certificate is for another name, so browsers refuse it"))
+        Err(io::Error::other(
+            "its certificate is for another name, so browsers refuse it",
+        ))
     } else if is_good(status) {
         Ok(began.elapsed())
     } else {
-        Err(io::Error::other(format!("it answers with the status {status}")))
+        Err(io::Error::other(format!(
+            "it answers with the status {status}"
+        )))
     };
-    Answer { outcome, expiry: certificate.and_then(|certificate| expiry(&certificate)) }
+    Answer {
+        outcome,
+        expiry: certificate.and_then(|certificate| expiry(&certificate)),
+    }
 }
 
-fn get(Website { tls, host, port, path }: &Website) -> io::Result<Probed> {
-    let host = if host.contains(':') { format!("[{host}]") } else { host.clone() };
+fn get(
+    Website {
+        tls,
+        host,
+        port,
+        path,
+    }: &Website,
+) -> io::Result<Probed> {
+    let host = if host.contains(':') {
+        format!("[{host}]")
+    } else {
+        host.clone()
+    };
     let path = utf8_percent_encode(path, ENCODED);
-    let url = format!("{}://{host}:{port}{path}", if *tls { "https" } else { "http" });
+    let url = format!(
+        "{}://{host}:{port}{path}",
+        if *tls { "https" } else { "http" }
+    );
     let asked = async {
-        probe(Request::new(Method::GET, &url)?.header("accept", "*/*")?.header("connection", "close")?, TIMEOUT).await
+        probe(
+            Request::new(Method::GET, &url)?
+                .header("accept", "*/*")?
+                .header("connection", "close")?,
+            TIMEOUT,
+        )
+        .await
     };
-    runtime::block_on(async { Ok::<_, Failure>(asked.await) }).map_err(io::Error::other)?.map_err(io::Error::other)
+    runtime::block_on(async { Ok::<_, Failure>(asked.await) })
+        .map_err(io::Error::other)?
+        .map_err(io::Error::other)
 }
 
-/// Whether a certificate is for this name. An ingress without a certificate for a website sends one of its own, which lasts for a year.
-/// Hardly any certificate names an IP address, so any is accepted for one.
+/// Whether a certificate is for this name. An ingress without a certificate for a website sends one
+/// of its own, which lasts for a year. Hardly any certificate names an IP address, so any is
+/// accepted for one.
 fn is_for(certificate: &CertificateDer<'_>, name: &ServerName<'_>) -> bool {
     let names = |certificate| verify_server_name(&certificate, name).is_ok();
-    matches!(name, ServerName::IpAddress(_)) || ParsedCertificate::try_from(certificate).is_ok_and(names)
+    matches!(name, ServerName::IpAddress(_))
+        || ParsedCertificate::try_from(certificate).is_ok_and(names)
 }
 
 #[cfg(test)]
@@ -99,7 +141,10 @@ mod tests {
     /// What `scheme://127.0.0.1` answers if `serve` handles its connection.
     fn answer(scheme: &str, tls: &Tls, serve: impl FnOnce(TcpStream) + Send) -> Answer {
         let server = TcpListener::bind("127.0.0.1:0").unwrap();
-        let url = format!("{scheme}://127.0.0.1:{}/status", server.local_addr().unwrap().port());
+        let url = format!(
+            "{scheme}://127.0.0.1:{}/status",
+            server.local_addr().unwrap().port()
+        );
         thread::scope(|scope| {
             scope.spawn(move || serve(server.accept().unwrap().0));
             ask(&Website::try_from(url).unwrap(), tls)
@@ -114,15 +159,22 @@ mod tests {
         stream.flush().unwrap();
     }
 
-    /// A server whose certificate ends at the beginning of a year, and is self-signed and for another name.
+    /// A server whose certificate ends at the beginning of a year, and is self-signed and for
+    /// another name.
     fn server(end: i32) -> ServerConfig {
         let mut params = CertificateParams::new(vec!["other.example".to_owned()]).unwrap();
-        (params.not_before, params.not_after) = (date_time_ymd(2020, 1, 1), date_time_ymd(end, 1, 1));
+        (params.not_before, params.not_after) =
+            (date_time_ymd(2020, 1, 1), date_time_ymd(end, 1, 1));
         let key = KeyPair::generate().unwrap();
         let chain = vec![params.self_signed(&key).unwrap().der().clone()];
         let builder = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()));
-        let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
-        builder.with_single_cert(chain, PrivateKeyDer::Pkcs8(key.serialize_der().into())).unwrap()
+        let builder = builder
+            .with_safe_default_protocol_versions()
+            .unwrap()
+            .with_no_client_auth();
+        builder
+            .with_single_cert(chain, PrivateKeyDer::Pkcs8(key.serialize_der().into()))
+            .unwrap()
     }
 
     /// What a website with this certificate answers.
@@ -138,15 +190,30 @@ mod tests {
         let tls = Tls::new().unwrap();
         for (response, is_good) in [(OK, true), ("HTTP/1.1 503 x\r\n\r\n", false)] {
             let answer = answer_of(server(2021), &tls, response);
-            assert_eq!((answer.outcome.is_ok(), answer.expiry), (is_good, Some(1_609_459_200)), "{:?}", answer.outcome);
+            assert_eq!(
+                (answer.outcome.is_ok(), answer.expiry),
+                (is_good, Some(1_609_459_200)),
+                "{:?}",
+                answer.outcome
+            );
         }
     }
 
     #[test]
     fn a_certificate_is_for_its_own_names_and_for_any_ip_address() {
-        let certificate = rcgen::generate_simple_self_signed(["other.example".to_owned()]).unwrap().cert;
-        for (name, expected) in [("other.example", true), ("cloud.example", false), ("192.168.1.2", true)] {
-            assert_eq!(is_for(certificate.der(), &name.try_into().unwrap()), expected, "{name}");
+        let certificate = rcgen::generate_simple_self_signed(["other.example".to_owned()])
+            .unwrap()
+            .cert;
+        for (name, expected) in [
+            ("other.example", true),
+            ("cloud.example", false),
+            ("192.168.1.2", true),
+        ] {
+            assert_eq!(
+                is_for(certificate.der(), &name.try_into().unwrap()),
+                expected,
+                "{name}"
+            );
         }
     }
 
@@ -162,9 +229,14 @@ mod tests {
     #[test]
     fn only_the_final_status_counts_and_the_body_is_not_waited_for() {
         let hints = "HTTP/1.1 103 Early Hints\r\nLink: </a.css>; rel=preload\r\n\r\n";
-        for (last, is_good) in [("502 Bad Gateway", false), ("200 OK\r\nContent-Length: 999999999", true)] {
+        for (last, is_good) in [
+            ("502 Bad Gateway", false),
+            ("200 OK\r\nContent-Length: 999999999", true),
+        ] {
             let response = format!("{hints}HTTP/1.1 {last}\r\n\r\n");
-            let answer = answer("http", &Tls::new().unwrap(), |mut client| respond(&mut client, &response));
+            let answer = answer("http", &Tls::new().unwrap(), |mut client| {
+                respond(&mut client, &response)
+            });
             assert_eq!(answer.outcome.is_ok(), is_good, "{answer:?}");
         }
     }
@@ -175,7 +247,10 @@ mod tests {
             let (mut request, port) = ([0; 1024], client.local_addr().unwrap().port());
             let length = client.read(&mut request).unwrap();
             let request = String::from_utf8_lossy(&request[..length]).to_lowercase();
-            assert!(request.contains(&format!("\r\nhost: 127.0.0.1:{port}\r\n")), "{request}");
+            assert!(
+                request.contains(&format!("\r\nhost: 127.0.0.1:{port}\r\n")),
+                "{request}"
+            );
             client.write_all(OK.as_bytes()).unwrap();
         });
         assert!(answer.outcome.is_ok(), "{answer:?}");
@@ -188,7 +263,9 @@ mod tests {
         assert!(good.outcome.is_ok() && good.expiry.is_none(), "{good:?}");
         let closed = answer("http", &tls, drop);
         assert!(closed.outcome.is_err());
-        let no_tls = answer("https", &tls, |mut client| client.write_all(b"220 mail ESMTP\r\n").unwrap());
+        let no_tls = answer("https", &tls, |mut client| {
+            client.write_all(b"220 mail ESMTP\r\n").unwrap()
+        });
         assert!(no_tls.outcome.is_err() && no_tls.expiry.is_none());
     }
 }

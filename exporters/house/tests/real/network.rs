@@ -1,4 +1,5 @@
-//! A host, its gateway and the internet, each in a network namespace of its own, with real DNS servers.
+//! A host, its gateway and the internet, each in a network namespace of its own, with real DNS
+//! servers.
 
 use std::net::IpAddr;
 use std::thread;
@@ -11,8 +12,12 @@ use gjallarhorn_role_house::config::Network;
 use gjallarhorn_role_house::labels::Layer;
 use gjallarhorn_role_house::source::network::{Probe, all, probe};
 
-const TARGETS: [(Layer, &str); 4] =
-    [(Layer::Gateway, ROUTER), (Layer::Internet, "1.1.1.1"), (Layer::Internet, "9.9.9.9"), (Layer::Dns, ROUTER)];
+const TARGETS: [(Layer, &str); 4] = [
+    (Layer::Gateway, ROUTER),
+    (Layer::Internet, "1.1.1.1"),
+    (Layer::Internet, "9.9.9.9"),
+    (Layer::Dns, ROUTER),
+];
 
 /// Probes everything from the host.
 fn probes(home: &HomeNetwork) -> Result<Vec<Probe>> {
@@ -22,14 +27,23 @@ fn probes(home: &HomeNetwork) -> Result<Vec<Probe>> {
         let network = Network::default();
         let target = |(layer, address): &(Layer, &str)| Ok((*layer, address.parse()?));
         let targets: Vec<(Layer, IpAddr)> = TARGETS.iter().map(target).collect::<Result<_>>()?;
-        Ok(all(&targets, |(layer, address)| probe(*layer, *address, &network))?)
+        Ok(all(&targets, |(layer, address)| {
+            probe(*layer, *address, &network)
+        })?)
     });
-    probes.join().unwrap_or_else(|_| anyhow::bail!("a probe panicked"))
+    probes
+        .join()
+        .unwrap_or_else(|_| anyhow::bail!("a probe panicked"))
 }
 
 /// Waits until the gateway, both addresses outside and DNS answer like this.
 fn answers(home: &HomeNetwork, what: &str, expected: [bool; 4]) -> Result<()> {
-    let answers = |probes: &Vec<Probe>| probes.iter().map(|probe| probe.outcome.is_ok()).eq(expected);
+    let answers = |probes: &Vec<Probe>| {
+        probes
+            .iter()
+            .map(|probe| probe.outcome.is_ok())
+            .eq(expected)
+    };
     until(what, DEFAULT_TIMEOUT, || probes(home).ok().filter(answers))?;
     Ok(())
 }
@@ -37,7 +51,9 @@ fn answers(home: &HomeNetwork, what: &str, expected: [bool; 4]) -> Result<()> {
 /// What still answers when DNS, the line and the gateway fail, one after the other.
 fn each_failure_is_told_from_the_others(way: &str, groups: &str) -> Result<()> {
     let mut home = HomeNetwork::start()?;
-    home.host.shell(&format!("echo '{groups}' >/proc/sys/net/ipv4/ping_group_range"))?;
+    home.host.shell(&format!(
+        "echo '{groups}' >/proc/sys/net/ipv4/ping_group_range"
+    ))?;
     answers(&home, "everything", [true; 4])?;
     assert!(probes(&home)?[..3].iter().all(|probe| probe.how == way));
     home.stop(Part::Dns)?;

@@ -1,4 +1,5 @@
-//! Commands that correct the problems in `explain node`. The runbooks in `rules/runbooks` have more details.
+//! Commands that correct the problems in `explain node`. The runbooks in `rules/runbooks` have more
+//! details.
 
 use crate::labels::Restorer;
 use crate::swap_causes::Cause;
@@ -34,20 +35,38 @@ pub(super) fn commands(cause: &Cause) -> String {
         Restorer::DphysSwapfile => {
             "sudo systemctl disable --now dphys-swapfile && sudo dphys-swapfile uninstall".into()
         }
-        Restorer::RpiSwap => settings("rpi/swap.conf.d", "90-no-swap.conf", "[Main]\\nMechanism=none\\n"),
+        Restorer::RpiSwap => settings(
+            "rpi/swap.conf.d",
+            "90-no-swap.conf",
+            "[Main]\\nMechanism=none\\n",
+        ),
         Restorer::ZramGenerator => {
-            let zram = cause.activates.device().and_then(|path| path.rsplit('/').next()).unwrap_or("zram0");
+            let zram = cause
+                .activates
+                .device()
+                .and_then(|path| path.rsplit('/').next())
+                .unwrap_or("zram0");
             let text = format!("[{zram}]\\nzram-size=0\\n");
-            settings("systemd/zram-generator.conf.d", &format!("90-no-{zram}.conf"), &text)
+            settings(
+                "systemd/zram-generator.conf.d",
+                &format!("90-no-{zram}.conf"),
+                &text,
+            )
         }
         Restorer::Fstab => {
             let line = cause.file.rsplit(':').next().unwrap_or_default();
-            format!("sudo sed -i.bak '{line}s/^/#/' /etc/fstab && sudo systemctl daemon-reload && sudo swapoff -a")
+            format!(
+                "sudo sed -i.bak '{line}s/^/#/' /etc/fstab && sudo systemctl daemon-reload && sudo swapoff -a"
+            )
         }
         Restorer::GptAuto => format!("sudo swapoff -a && sudo systemctl mask '{unit}'"),
         Restorer::SwapUnit => format!("sudo systemctl disable --now '{unit}'"),
         Restorer::ZramConfig | Restorer::ZramTools | Restorer::Swapspace | Restorer::Service => {
-            let service = if cause.file.starts_with("/etc/rc") { unit.get(3..).unwrap_or(unit) } else { unit };
+            let service = if cause.file.starts_with("/etc/rc") {
+                unit.get(3..).unwrap_or(unit)
+            } else {
+                unit
+            };
             format!("sudo systemctl disable --now '{service}' && sudo swapoff -a")
         }
     }
@@ -68,7 +87,13 @@ mod tests {
 
     #[test]
     fn a_start_script_is_disabled_with_the_name_of_its_service() {
-        let ends = |by, file: &str| commands(&Cause { by, activates: Activates::Anything, file: file.into() });
+        let ends = |by, file: &str| {
+            commands(&Cause {
+                by,
+                activates: Activates::Anything,
+                file: file.into(),
+            })
+        };
         let script = ends(Restorer::ZramTools, "/etc/rc2.d/S01zramswap");
         assert!(script.contains("disable --now 'zramswap'"), "{script}");
         let unit = ends(Restorer::Service, "/etc/systemd/system/Swap.service");

@@ -21,13 +21,31 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
         }
     };
     for (part, (taken, filesystems)) in &readings.filesystems {
-        let title = if *part == Part::System { "System disk" } else { "Other disks" };
-        section(title, *taken, filesystems.all.iter().map(filesystem).collect());
+        let title = if *part == Part::System {
+            "System disk"
+        } else {
+            "Other disks"
+        };
+        section(
+            title,
+            *taken,
+            filesystems.all.iter().map(filesystem).collect(),
+        );
     }
     if let Some((taken, kernel)) = &readings.kernel {
         let memory = format!("{} of {} free", bytes(kernel.usable), bytes(kernel.memory));
-        let cpus = kernel.cpus.map(|cpus| format!(" (CPUs: {cpus})")).unwrap_or_default();
-        section("Memory and load", *taken, vec![("memory", memory), ("load", format!("{:.2}{cpus}", kernel.load))]);
+        let cpus = kernel
+            .cpus
+            .map(|cpus| format!(" (CPUs: {cpus})"))
+            .unwrap_or_default();
+        section(
+            "Memory and load",
+            *taken,
+            vec![
+                ("memory", memory),
+                ("load", format!("{:.2}{cpus}", kernel.load)),
+            ],
+        );
     }
     if let Some((taken, cards)) = &readings.cards {
         section("Network", *taken, cards.iter().map(card).collect());
@@ -43,11 +61,25 @@ fn filesystem(filesystem: &Filesystem) -> (&str, String) {
         Some(space) => format!("{} of {} free", bytes(space.available), bytes(space.size)),
         None => "space NOT WATCHED: the exporter cannot measure this directory".to_owned(),
     };
-    let state = if filesystem.became_read_only == Some(true) { ", HAS BECOME READ-ONLY" } else { "" };
+    let state = if filesystem.became_read_only == Some(true) {
+        ", HAS BECOME READ-ONLY"
+    } else {
+        ""
+    };
     (&filesystem.entry.mount.point, space + state)
 }
 
 fn card(card: &Card) -> (&str, String) {
-    let speed = card.megabits.map(|megabits| format!(", {megabits} Mbit/s")).unwrap_or_default();
-    (&card.name, format!("{} received, {} sent{speed}", bytes(card.received), bytes(card.sent)))
+    let speed = card
+        .megabits
+        .map(|megabits| format!(", {megabits} Mbit/s"))
+        .unwrap_or_default();
+    (
+        &card.name,
+        format!(
+            "{} received, {} sent{speed}",
+            bytes(card.received),
+            bytes(card.sent)
+        ),
+    )
 }

@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`HostExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`HostExporter`].
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -48,7 +49,12 @@ impl Exporter for HostExporter {
     }
 
     /// Creates the role. It keeps no data over a restart.
-    fn build(_config: &HostConfig, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    fn build(
+        _config: &HostConfig,
+        root: &Path,
+        _state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
         Ok(Arc::new(Host::new(root, health)))
     }
 }
@@ -69,7 +75,11 @@ pub(super) struct Readings {
 
 impl Host {
     pub(super) fn new(root: &Path, health: &Health) -> Host {
-        Host { root: Root::new(root), results: Results::new("host", health), readings: Mutex::default() }
+        Host {
+            root: Root::new(root),
+            results: Results::new("host", health),
+            readings: Mutex::default(),
+        }
     }
 
     fn read_kernel(&self, now: Timestamp) -> Result<(), Failure> {
@@ -87,7 +97,10 @@ impl Host {
     }
 
     fn read_filesystems(&self, part: Part, now: Timestamp) -> Result<(), Failure> {
-        let before = lock(&self.readings).filesystems.get(&part).map(|(_, before)| before.clone());
+        let before = lock(&self.readings)
+            .filesystems
+            .get(&part)
+            .map(|(_, before)| before.clone());
         let (found, failure) = filesystems::read(&self.root, part, &before.unwrap_or_default())?;
         self.results.put(part.source(), "", now, found.samples());
         lock(&self.readings).filesystems.insert(part, (now, found));
@@ -112,8 +125,12 @@ impl Role for Host {
         vec![
             poll(KERNEL, Host::read_kernel),
             poll(NETWORK, Host::read_network),
-            poll(Part::System.source(), |host, now| host.read_filesystems(Part::System, now)),
-            poll(Part::Others.source(), |host, now| host.read_filesystems(Part::Others, now)),
+            poll(Part::System.source(), |host, now| {
+                host.read_filesystems(Part::System, now)
+            }),
+            poll(Part::Others.source(), |host, now| {
+                host.read_filesystems(Part::Others, now)
+            }),
         ]
     }
 

@@ -9,9 +9,11 @@ families! {
     pub(crate) UPTIME = gauge "host_boot_age_seconds" Seconds [];
     /// The memory that the kernel manages.
     pub(crate) MEMORY_SIZE = gauge "host_memory_size_bytes" Bytes [];
-    /// The memory that programs can still get: `MemAvailable`, and the part of ZFS' cache (ARC) above its minimum size.
+    /// The memory that programs can still get: `MemAvailable`, and the part of ZFS' cache (ARC)
+    /// above its minimum size.
     pub(crate) MEMORY_USABLE = gauge "host_memory_usable_bytes" Bytes [];
-    /// Processes that the kernel has killed since the boot, because the host or their container had no memory left.
+    /// Processes that the kernel has killed since the boot, because the host or their container had
+    /// no memory left.
     pub(crate) OOM_KILLS = counter "host_oom_kills_total" None [];
     /// The load average of five minutes: processes that run, or wait for a CPU or a disk.
     pub(crate) LOAD = gauge "host_load" None [];
@@ -28,8 +30,8 @@ families! {
     pub(crate) INODES = gauge "host_filesystem_files" None [device, fstype, mountpoint];
     /// The inodes that are not used.
     pub(crate) INODES_FREE = gauge "host_filesystem_files_free" None [device, fstype, mountpoint];
-    /// Whether a file system is read-only although it should be writable (1), or not (0). No sample if it has been read-only since
-    /// the exporter first saw it, and `/etc/fstab` does not list it.
+    /// Whether a file system is read-only although it should be writable (1), or not (0). No sample
+    /// if it has been read-only since the exporter first saw it, and `/etc/fstab` does not list it.
     pub(crate) BECAME_READ_ONLY = gauge "host_filesystem_became_readonly" None [device, fstype, mountpoint];
 
     /// Always 1. A network card and its hardware address.

@@ -61,12 +61,19 @@ pub(super) struct Space {
 }
 
 /// Reads one part of the file systems. Also returns the failure of one that could not be measured.
-pub(super) fn read(root: &Root, part: Part, before: &Filesystems) -> Result<(Filesystems, Option<Failure>), Failure> {
+pub(super) fn read(
+    root: &Root,
+    part: Part,
+    before: &Filesystems,
+) -> Result<(Filesystems, Option<Failure>), Failure> {
     let mounts = mounts::entries(&root.read(root.mountinfo(), LIMIT_BYTES)?);
     let fstab = root.read("etc/fstab", LIMIT_BYTES).unwrap_or_default();
     let (mut found, mut failure) = (Filesystems::default(), None);
     if part == Part::System {
-        found.root_type = mounts.iter().rfind(|entry| entry.mount.point == "/").map(|entry| entry.mount.kind.clone());
+        found.root_type = mounts
+            .iter()
+            .rfind(|entry| entry.mount.point == "/")
+            .map(|entry| entry.mount.kind.clone());
     }
     for entry in parse::local(&mounts) {
         if parse::is_of_system(&entry.mount.point) != (part == Part::System) {
@@ -81,12 +88,17 @@ pub(super) fn read(root: &Root, part: Part, before: &Filesystems) -> Result<(Fil
             }
         };
         let became_read_only = became_read_only(entry, &fstab, before);
-        found.all.push(Filesystem { entry: entry.clone(), space, became_read_only });
+        found.all.push(Filesystem {
+            entry: entry.clone(),
+            space,
+            became_read_only,
+        });
     }
     Ok((found, failure))
 }
 
-/// `None` if the mount point leads to another file system, as in a container or below a later mount.
+/// `None` if the mount point leads to another file system, as in a container or below a later
+/// mount.
 fn measure(root: &Root, entry: &Entry) -> Result<Option<Space>, Failure> {
     let measure_at = |path: &str| {
         let place = root.place(Path::new(path));
@@ -105,14 +117,20 @@ fn space_at(place: &Path, entry: &Entry) -> io::Result<Option<Space>> {
         "btrfs" => statfs(place)?.filesystem_type() == BTRFS_SUPER_MAGIC,
         _ => fs::metadata(place)?.dev() == makedev(entry.device.0.into(), entry.device.1.into()),
     };
-    Ok(if is_there { Some(statvfs(place)?.into()) } else { None })
+    Ok(if is_there {
+        Some(statvfs(place)?.into())
+    } else {
+        None
+    })
 }
 
 impl From<Statvfs> for Space {
     fn from(counts: Statvfs) -> Space {
         Space {
             size: counts.blocks().saturating_mul(counts.fragment_size()),
-            available: counts.blocks_available().saturating_mul(counts.fragment_size()),
+            available: counts
+                .blocks_available()
+                .saturating_mul(counts.fragment_size()),
             inodes: counts.files(),
             free_inodes: counts.files_free(),
         }
@@ -130,8 +148,15 @@ fn became_read_only(entry: &Entry, fstab: &[u8], before: &Filesystems) -> Option
     if let Some(is_writable) = fstab::is_writable(fstab, &entry.mount.point) {
         return Some(is_writable);
     }
-    let earlier = before.all.iter().find(|earlier| earlier.entry.mount == entry.mount)?;
-    if earlier.entry.has_option("ro") { earlier.became_read_only } else { Some(true) }
+    let earlier = before
+        .all
+        .iter()
+        .find(|earlier| earlier.entry.mount == entry.mount)?;
+    if earlier.entry.has_option("ro") {
+        earlier.became_read_only
+    } else {
+        Some(true)
+    }
 }
 
 impl Filesystems {
@@ -140,7 +165,12 @@ impl Filesystems {
         if let Some(kind) = &self.root_type {
             samples.push(&ROOT, [kind], true);
         }
-        for Filesystem { entry: Entry { mount, .. }, space, became_read_only } in &self.all {
+        for Filesystem {
+            entry: Entry { mount, .. },
+            space,
+            became_read_only,
+        } in &self.all
+        {
             let labels = [mount.source.as_str(), &mount.kind, &mount.point];
             samples.push_some(&BECAME_READ_ONLY, labels, *became_read_only);
             let Some(space) = space else { continue };

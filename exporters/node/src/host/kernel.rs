@@ -27,16 +27,25 @@ pub(super) fn load(root: &Root) -> Result<f64, Failure> {
 pub(super) fn read(root: &Root) -> Result<Kernel, Failure> {
     let load = load(root)?;
     let (memory, available) = parsed(root, "proc/meminfo", parse::memory)?;
-    let cache = absent_is(0, parsed(root, "proc/spl/kstat/zfs/arcstats", parse::spare_arc))?;
+    let cache = absent_is(
+        0,
+        parsed(root, "proc/spl/kstat/zfs/arcstats", parse::spare_arc),
+    )?;
     Ok(Kernel {
-        name: root.text("proc/sys/kernel/hostname", LIMIT_BYTES)?.trim().to_owned(),
+        name: root
+            .text("proc/sys/kernel/hostname", LIMIT_BYTES)?
+            .trim()
+            .to_owned(),
         uptime: parsed(root, "proc/uptime", |text| parse::decimal(text, 0))?,
         load,
         cpus: parsed(root, "sys/devices/system/cpu/online", parse::cpus).ok(),
         memory,
         // A container of Proxmox sees its own memory and the ARC of its host.
         usable: available.saturating_add(cache).min(memory),
-        oom_kills: parsed(root, "proc/vmstat", |text| parse::field(text, "oom_kill", 1)).ok(),
+        oom_kills: parsed(root, "proc/vmstat", |text| {
+            parse::field(text, "oom_kill", 1)
+        })
+        .ok(),
     })
 }
 

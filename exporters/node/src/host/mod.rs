@@ -1,7 +1,9 @@
-//! The host role: the space of file systems, memory, load and network traffic, which every host needs watched.
+//! The host role: the space of file systems, memory, load and network traffic, which every host
+//! needs watched.
 //!
-//! `families` has the metrics, and [`exporter`] the polls. `kernel`, `network` and `filesystems` each read one source and make its
-//! samples. [`parse`] has their parsers, and selects the mounts that are safe to ask.
+//! `families` has the metrics, and [`exporter`] the polls. `kernel`, `network` and `filesystems`
+//! each read one source and make its samples. [`parse`] has their parsers, and selects the mounts
+//! that are safe to ask.
 
 mod explain;
 pub mod exporter;

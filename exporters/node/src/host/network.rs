@@ -21,10 +21,15 @@ pub(super) struct Card {
 }
 
 pub(super) fn read(root: &Root) -> Result<Vec<Card>, Failure> {
-    Ok(root.list(DIRECTORY)?.into_iter().filter_map(|name| card(root, name)).collect())
+    Ok(root
+        .list(DIRECTORY)?
+        .into_iter()
+        .filter_map(|name| card(root, name))
+        .collect())
 }
 
-/// `None` for a bridge, a VLAN or the link of a pod, whose traffic a card counts too, and for a card that was just unplugged.
+/// `None` for a bridge, a VLAN or the link of a pod, whose traffic a card counts too, and for a
+/// card that was just unplugged.
 fn card(root: &Root, name: String) -> Option<Card> {
     let directory = root.place(&Path::new(DIRECTORY).join(&name));
     // The card of a container has no hardware.
@@ -47,13 +52,24 @@ fn card(root: &Root, name: String) -> Option<Card> {
 
 pub(super) fn samples(cards: &[Card]) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
-    for Card { name, address, received, sent, megabits } in cards {
+    for Card {
+        name,
+        address,
+        received,
+        sent,
+        megabits,
+    } in cards
+    {
         if let Some(address) = address {
             samples.push(&CARD, [name, address], true);
         }
         samples.push(&RECEIVED, [name], *received);
         samples.push(&SENT, [name], *sent);
-        samples.push_some(&SPEED, [name], megabits.map(|megabits| u64::from(megabits) * 125_000));
+        samples.push_some(
+            &SPEED,
+            [name],
+            megabits.map(|megabits| u64::from(megabits) * 125_000),
+        );
     }
     samples.finish()
 }

@@ -6,20 +6,28 @@ use std::path::Path;
 use gjallarhorn_host::mounts::Entry;
 
 /// File systems on local disks. ZFS has its own role, and a suspended pool would block the call.
-const ON_DISK: [&str; 9] = ["ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "vfat", "exfat", "ntfs3"];
+const ON_DISK: [&str; 9] = [
+    "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "vfat", "exfat", "ntfs3",
+];
 /// A path to a mount point leads through these without any input or output.
 const PASSABLE: [&str; 5] = ["zfs", "tmpfs", "overlay", "rootfs", "squashfs"];
 
 /// Word number `column` of the line that begins with the word `name`.
 pub(super) fn field(text: &str, name: &str, column: usize) -> Option<u64> {
-    let line = text.lines().find(|line| line.split_ascii_whitespace().next() == Some(name))?;
+    let line = text
+        .lines()
+        .find(|line| line.split_ascii_whitespace().next() == Some(name))?;
     line.split_ascii_whitespace().nth(column)?.parse().ok()
 }
 
 /// Word number `column` of `loadavg` or `uptime`. It is finite and not negative.
 #[must_use]
 pub fn decimal(text: &str, column: usize) -> Option<f64> {
-    text.split_ascii_whitespace().nth(column)?.parse().ok().filter(|value: &f64| value.is_finite() && *value >= 0.0)
+    text.split_ascii_whitespace()
+        .nth(column)?
+        .parse()
+        .ok()
+        .filter(|value: &f64| value.is_finite() && *value >= 0.0)
 }
 
 /// The total and the available bytes of `meminfo`.
@@ -59,7 +67,8 @@ pub fn local(mounts: &[Entry]) -> Vec<&Entry> {
     candidates.sort_by_key(|entry| (!is_of_system(&entry.mount.point), entry.mount.point.len()));
     let mut chosen = BTreeMap::new();
     for entry in candidates {
-        let is_in_the_way = |obstacle: &&Entry| Path::new(&entry.mount.point).starts_with(&obstacle.mount.point);
+        let is_in_the_way =
+            |obstacle: &&Entry| Path::new(&entry.mount.point).starts_with(&obstacle.mount.point);
         if !chosen.contains_key(&entry.device) && !obstacles.iter().any(is_in_the_way) {
             chosen.insert(entry.device, entry);
         }

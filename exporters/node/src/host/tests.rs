@@ -18,17 +18,26 @@ struct Machine {
 impl Machine {
     fn new() -> Machine {
         let root = tempfile::tempdir().unwrap();
-        Machine { stage: Stage::new(Host::new(root.path(), &Health::new("test"))), root }
+        Machine {
+            stage: Stage::new(Host::new(root.path(), &Health::new("test"))),
+            root,
+        }
     }
 
-    /// Writes files, reads the machine, and returns the samples whose names begin with `start`, without it.
+    /// Writes files, reads the machine, and returns the samples whose names begin with `start`,
+    /// without it.
     fn samples(&self, files: &[(&str, &str)], start: &str) -> Vec<String> {
         for (path, text) in files {
             testing::put(self.root.path(), path, text).unwrap();
         }
         let now = Timestamp::now();
         self.stage.rounds(now);
-        self.stage.page(now).lines().filter_map(|line| line.strip_prefix(start)).map(str::to_owned).collect()
+        self.stage
+            .page(now)
+            .lines()
+            .filter_map(|line| line.strip_prefix(start))
+            .map(str::to_owned)
+            .collect()
     }
 }
 
@@ -36,7 +45,10 @@ const KERNEL: [(&str, &str); 5] = [
     ("proc/loadavg", "0.10 1.50 0.30 1/200 4000\n"),
     ("proc/uptime", "350.25 1200.00\n"),
     ("proc/sys/kernel/hostname", "odin\n"),
-    ("proc/meminfo", "MemTotal:  64 kB\nMemFree:  1 kB\nMemAvailable:  2 kB\n"),
+    (
+        "proc/meminfo",
+        "MemTotal:  64 kB\nMemFree:  1 kB\nMemAvailable:  2 kB\n",
+    ),
     ("sys/devices/system/cpu/online", "0-3,8\n"),
 ];
 const ARC: &str = "proc/spl/kstat/zfs/arcstats";
@@ -44,13 +56,28 @@ const ARC: &str = "proc/spl/kstat/zfs/arcstats";
 #[test]
 fn the_arc_above_its_minimum_is_free_memory() {
     let machine = Machine::new();
-    assert_eq!(machine.samples(&KERNEL, "host_memory_"), ["size_bytes 65536", "usable_bytes 2048"]);
+    assert_eq!(
+        machine.samples(&KERNEL, "host_memory_"),
+        ["size_bytes 65536", "usable_bytes 2048"]
+    );
     let arc = "name  type data\nc_min  4  2000\nl2_size  4  7\nsize  4  52000\n";
-    assert_eq!(machine.samples(&[(ARC, arc)], "host_memory_usable_bytes "), ["52048"]);
-    assert_eq!([machine.samples(&[], "host_load "), machine.samples(&[], "host_cpus ")], [["1.5"], ["5"]]);
+    assert_eq!(
+        machine.samples(&[(ARC, arc)], "host_memory_usable_bytes "),
+        ["52048"]
+    );
+    assert_eq!(
+        [
+            machine.samples(&[], "host_load "),
+            machine.samples(&[], "host_cpus ")
+        ],
+        [["1.5"], ["5"]]
+    );
 
     let damaged = Machine::new();
-    assert_eq!(damaged.samples(&[&KERNEL[..], &[(ARC, "size 4")]].concat(), "host_memory_"), [""; 0]);
+    assert_eq!(
+        damaged.samples(&[&KERNEL[..], &[(ARC, "size 4")]].concat(), "host_memory_"),
+        [""; 0]
+    );
     assert_eq!(damaged.stage.state_of("kernel", ""), Some("malformed"));
 }
 
@@ -72,7 +99,10 @@ fn each_local_file_system_is_asked_once_and_never_through_a_server() {
 13 12 0:53 / /covered rw - fuse.sshfs odin: rw
 14 2 7:2 / /snap/core/1 ro - squashfs /dev/loop2 ro",
     );
-    let points: Vec<&str> = parse::local(&mounts).iter().map(|entry| entry.mount.point.as_str()).collect();
+    let points: Vec<&str> = parse::local(&mounts)
+        .iter()
+        .map(|entry| entry.mount.point.as_str())
+        .collect();
     assert_eq!(points, ["/mnt/nas2", "/var/snap/microk8s", "/"]);
 }
 
@@ -81,9 +111,17 @@ fn a_directory_of_another_file_system_gives_no_space() {
     let machine = Machine::new();
     let device = machine.root.path().metadata().unwrap().dev();
     let (major, minor) = (major(device), minor(device));
-    let mounts = format!("1 0 {major}:{minor} / / rw - ext4 /dev/a rw\n2 1 4000:1 / /proc rw - ext4 /dev/b rw\n");
-    let sizes = machine.samples(&[("proc/1/mountinfo", &mounts)], "host_filesystem_size_bytes");
-    assert!(matches!(&sizes[..], [one] if one.contains("/dev/a")), "{sizes:?}");
+    let mounts = format!(
+        "1 0 {major}:{minor} / / rw - ext4 /dev/a rw\n2 1 4000:1 / /proc rw - ext4 /dev/b rw\n"
+    );
+    let sizes = machine.samples(
+        &[("proc/1/mountinfo", &mounts)],
+        "host_filesystem_size_bytes",
+    );
+    assert!(
+        matches!(&sizes[..], [one] if one.contains("/dev/a")),
+        "{sizes:?}"
+    );
 }
 
 #[test]
@@ -94,32 +132,65 @@ fn only_a_file_system_that_should_be_writable_becomes_read_only() {
         ("", &["rw", "ro", "ro"], Some('1')),
         ("", &["rw", "ro", "rw"], Some('0')),
         ("", &["rw,errors=remount-ro,emergency_ro"], Some('1')),
-        ("UUID=1 /my\\040data/ ext4 errors=remount-ro 0 2", &["ro"], Some('1')),
-        ("UUID=1 /my\\040data ext4 defaults,ro 0 2", &["rw", "ro"], Some('0')),
+        (
+            "UUID=1 /my\\040data/ ext4 errors=remount-ro 0 2",
+            &["ro"],
+            Some('1'),
+        ),
+        (
+            "UUID=1 /my\\040data ext4 defaults,ro 0 2",
+            &["rw", "ro"],
+            Some('0'),
+        ),
         ("#UUID=1 /my\\040data ext4 defaults 0 2", &["ro"], None),
     ] {
         let (machine, mut samples) = (Machine::new(), Vec::new());
         for options in options {
             // In the service, every mount is read-only.
             let mounts = format!("1 0 8:1 / /my\\040data ro - ext4 /dev/sda1 {options}\n");
-            samples = machine.samples(&[("etc/fstab", fstab), ("proc/1/mountinfo", &mounts)], "host_filesystem_became");
+            samples = machine.samples(
+                &[("etc/fstab", fstab), ("proc/1/mountinfo", &mounts)],
+                "host_filesystem_became",
+            );
         }
-        assert_eq!(samples.concat().chars().last(), expected, "{fstab} {options:?}");
+        assert_eq!(
+            samples.concat().chars().last(),
+            expected,
+            "{fstab} {options:?}"
+        );
     }
 }
 
 #[test]
 fn only_cards_are_counted_and_a_link_that_is_down_has_no_speed() {
     let machine = Machine::new();
-    for (name, file, speed) in [("eno1", "device", "1000"), ("eno2", "device", "-1"), ("cali12", "type", "10000")] {
-        for (file, text) in
-            [(file, ""), ("speed", speed), ("statistics/rx_bytes", "7\n"), ("statistics/tx_bytes", "9\n")]
-        {
-            testing::put(machine.root.path(), &format!("sys/class/net/{name}/{file}"), text).unwrap();
+    for (name, file, speed) in [
+        ("eno1", "device", "1000"),
+        ("eno2", "device", "-1"),
+        ("cali12", "type", "10000"),
+    ] {
+        for (file, text) in [
+            (file, ""),
+            ("speed", speed),
+            ("statistics/rx_bytes", "7\n"),
+            ("statistics/tx_bytes", "9\n"),
+        ] {
+            testing::put(
+                machine.root.path(),
+                &format!("sys/class/net/{name}/{file}"),
+                text,
+            )
+            .unwrap();
         }
     }
-    assert_eq!(machine.samples(&[], "host_network_speed_bytes"), ["{device=\"eno1\"} 125000000"]);
-    assert_eq!(machine.samples(&[], "host_network_sent_bytes_total"), ["{device=\"eno1\"} 9", "{device=\"eno2\"} 9"]);
+    assert_eq!(
+        machine.samples(&[], "host_network_speed_bytes"),
+        ["{device=\"eno1\"} 125000000"]
+    );
+    assert_eq!(
+        machine.samples(&[], "host_network_sent_bytes_total"),
+        ["{device=\"eno1\"} 9", "{device=\"eno2\"} 9"]
+    );
 }
 
 proptest! {

@@ -41,9 +41,10 @@ impl HostState<'_> {
     #[must_use]
     pub fn node_name(&self) -> Option<String> {
         match self.node? {
-            Node::Configured(name) | Node::Overridden(name) | Node::Joined(name) | Node::Intended(name) => {
-                Some(name.clone())
-            }
+            Node::Configured(name)
+            | Node::Overridden(name)
+            | Node::Joined(name)
+            | Node::Intended(name) => Some(name.clone()),
             Node::Hostname => self.host_name().map(str::to_lowercase),
         }
     }
@@ -58,7 +59,10 @@ impl HostState<'_> {
 /// The result of every check, in the order of [`Check`].
 #[must_use]
 pub fn evaluate(seen: &HostState<'_>) -> Vec<(Check, Option<bool>)> {
-    Check::ALL.iter().map(|check| (*check, outcome(*check, seen))).collect()
+    Check::ALL
+        .iter()
+        .map(|check| (*check, outcome(*check, seen)))
+        .collect()
 }
 
 fn outcome(check: Check, seen: &HostState<'_>) -> Option<bool> {
@@ -70,7 +74,9 @@ fn outcome(check: Check, seen: &HostState<'_>) -> Option<bool> {
         Check::HostnameFile => Some(seen.hostname? == seen.etc_hostname?),
         // The name of the host does not matter to a kubelet that has another one on purpose.
         Check::HostnameNode if matches!(seen.node, Some(Node::Intended(_))) => Some(true),
-        Check::HostnameValid if let Some(Node::Intended(name)) = seen.node => Some(names::problem(name).is_none()),
+        Check::HostnameValid if let Some(Node::Intended(name)) = seen.node => {
+            Some(names::problem(name).is_none())
+        }
         Check::HostnameNode => Some(seen.host_name()? == seen.node_name()?),
         Check::HostnameValid => seen.host_name().map(|name| names::problem(name).is_none()),
         Check::CgroupMemory => seen.memory_cgroup,
@@ -79,7 +85,8 @@ fn outcome(check: Check, seen: &HostState<'_>) -> Option<bool> {
     }
 }
 
-/// One cause is enough to know that swap will be on. That it stays off is only known if all possible causes could be checked.
+/// One cause is enough to know that swap will be on. That it stays off is only known if all
+/// possible causes could be checked.
 fn stays_off(causes: &Causes) -> Option<bool> {
     match (causes.found.is_empty(), causes.complete) {
         (false, _) => Some(false),

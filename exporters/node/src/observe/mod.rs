@@ -16,14 +16,19 @@ use crate::swap_causes::{Cause, activated_by};
 #[cfg(test)]
 mod tests;
 
-/// The largest number of series. Further ones are counted in `gjallarhorn_series_dropped`. The kernel allows 32 swap devices.
+/// The largest number of series. Further ones are counted in `gjallarhorn_series_dropped`. The
+/// kernel allows 32 swap devices.
 const SERIES_LIMIT: usize = 1000;
 
 /// The samples about the current swap. `activations` is how often it was turned on since the start.
 #[must_use]
 pub fn swap(seen: &HostState<'_>, activations: Option<u64>, ignored: &[Check]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
-    checks(seen, |check| check == Check::SwapOff && !ignored.contains(&check), &mut out);
+    checks(
+        seen,
+        |check| check == Check::SwapOff && !ignored.contains(&check),
+        &mut out,
+    );
     if let Some(swaps) = seen.swaps {
         devices(swaps, seen.causes, &mut out);
     }
@@ -35,9 +40,17 @@ pub fn swap(seen: &HostState<'_>, activations: Option<u64>, ignored: &[Check]) -
 #[must_use]
 pub fn host(seen: &HostState<'_>, ignored: &[Check]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
-    checks(seen, |check| check != Check::SwapOff && !ignored.contains(&check), &mut out);
+    checks(
+        seen,
+        |check| check != Check::SwapOff && !ignored.contains(&check),
+        &mut out,
+    );
     for cause in seen.causes.iter().flat_map(|causes| &causes.found) {
-        let labels = [cause.by.word(), cause.activates.device().unwrap_or_default(), &cause.file];
+        let labels = [
+            cause.by.word(),
+            cause.activates.device().unwrap_or_default(),
+            &cause.file,
+        ];
         out.push(&f::SWAP_AT_BOOT, labels, 1_u64);
         out.push(&f::SWAP_RESTORER, labels, 1_u64);
     }
@@ -47,7 +60,10 @@ pub fn host(seen: &HostState<'_>, ignored: &[Check]) -> Snapshot {
 }
 
 fn checks(seen: &HostState<'_>, is_wanted: impl Fn(Check) -> bool, out: &mut SnapshotBuilder) {
-    for (check, conforms) in evaluate(seen).into_iter().filter(|(check, _)| is_wanted(*check)) {
+    for (check, conforms) in evaluate(seen)
+        .into_iter()
+        .filter(|(check, _)| is_wanted(*check))
+    {
         out.push_some(&f::OK, [check.word()], conforms);
     }
 }

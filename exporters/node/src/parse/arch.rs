@@ -13,7 +13,11 @@ mod tests {
 
     #[test]
     fn architectures_are_64_bit_or_not() {
-        assert!(["aarch64\n", "x86_64", "riscv64", "s390x"].into_iter().all(is_64bit));
+        assert!(
+            ["aarch64\n", "x86_64", "riscv64", "s390x"]
+                .into_iter()
+                .all(is_64bit)
+        );
         assert!(!["armv7l\n", "armv6l", "i686", ""].into_iter().any(is_64bit));
     }
 }

@@ -1,9 +1,11 @@
-//! The options on the kernel's command line that turn swap off. Format: kernel-command-line(7) of systemd.
+//! The options on the kernel's command line that turn swap off. Format: kernel-command-line(7) of
+//! systemd.
 
 /// The options; `None` if an option is not there.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Switches {
-    /// `systemd.zram=`: whether zram-generator creates devices. With `true` it creates `zram0` even without a settings file.
+    /// `systemd.zram=`: whether zram-generator creates devices. With `true` it creates `zram0` even
+    /// without a settings file.
     pub zram: Option<bool>,
     /// `systemd.swap=`: whether swap of fstab and of partitions found by their type is turned on.
     pub swap: Option<bool>,
@@ -14,12 +16,15 @@ pub struct Switches {
 }
 
 impl Switches {
-    /// Parses `/proc/cmdline`. The last value of an option counts, `-` and `_` are the same, and an option without a value means yes.
+    /// Parses `/proc/cmdline`. The last value of an option counts, `-` and `_` are the same, and an
+    /// option without a value means yes.
     #[must_use]
     pub fn parse(text: &str) -> Switches {
         let mut switches = Switches::default();
         for word in text.split_ascii_whitespace() {
-            let (key, value) = word.split_once('=').map_or((word, None), |(key, value)| (key, Some(value)));
+            let (key, value) = word
+                .split_once('=')
+                .map_or((word, None), |(key, value)| (key, Some(value)));
             let place = match key.replace('-', "_").as_str() {
                 "systemd.zram" => &mut switches.zram,
                 "systemd.swap" => &mut switches.swap,
@@ -48,11 +53,20 @@ mod tests {
 
     #[test]
     fn the_last_value_counts() {
-        let switches =
-            Switches::parse("root=PARTUUID=1-02 systemd.zram=1 quiet systemd.zram=off fstab=no systemd.gpt-auto\n");
-        let expected = Switches { zram: Some(false), swap: None, fstab: Some(false), gpt_auto: Some(true) };
+        let switches = Switches::parse(
+            "root=PARTUUID=1-02 systemd.zram=1 quiet systemd.zram=off fstab=no systemd.gpt-auto\n",
+        );
+        let expected = Switches {
+            zram: Some(false),
+            swap: None,
+            fstab: Some(false),
+            gpt_auto: Some(true),
+        };
         assert_eq!(switches, expected);
-        assert_eq!(Switches::parse("systemd.swap=0 systemd.swap=perhaps xfstab=0").swap, Some(false));
+        assert_eq!(
+            Switches::parse("systemd.swap=0 systemd.swap=perhaps xfstab=0").swap,
+            Some(false)
+        );
         assert_eq!(Switches::parse(""), Switches::default());
     }
 }

@@ -1,4 +1,5 @@
-//! `/etc/fstab`: the lines that turn swap on at boot, and which file systems should be writable. Format: fstab(5).
+//! `/etc/fstab`: the lines that turn swap on at boot, and which file systems should be writable.
+//! Format: fstab(5).
 
 use std::path::Path;
 
@@ -13,19 +14,32 @@ pub struct Entry {
     pub line: usize,
 }
 
-/// The lines of type `swap` without the option `noauto`. Lines with fewer than three fields are ignored, as by systemd and swapon.
+/// The lines of type `swap` without the option `noauto`. Lines with fewer than three fields are
+/// ignored, as by systemd and swapon.
 #[must_use]
 pub fn swap_entries(bytes: &[u8]) -> Vec<Entry> {
     let lines = bytes.split(|byte| *byte == b'\n').enumerate();
-    lines.filter_map(|(index, line)| Some(Entry { what: swap(line)?, line: index + 1 })).collect()
+    lines
+        .filter_map(|(index, line)| {
+            Some(Entry {
+                what: swap(line)?,
+                line: index + 1,
+            })
+        })
+        .collect()
 }
 
 fn swap(line: &[u8]) -> Option<String> {
-    let mut fields = line.split(u8::is_ascii_whitespace).filter(|field| !field.is_empty());
+    let mut fields = line
+        .split(u8::is_ascii_whitespace)
+        .filter(|field| !field.is_empty());
     let what = fields.next().filter(|what| !what.starts_with(b"#"))?;
     let _mount_point = fields.next()?;
     let form = fields.next()?;
-    let mut options = fields.next().unwrap_or_default().split(|byte| *byte == b',');
+    let mut options = fields
+        .next()
+        .unwrap_or_default()
+        .split(|byte| *byte == b',');
     (form == b"swap" && !options.any(|option| option == b"noauto")).then(|| octal::unescape(what))
 }
 
@@ -33,15 +47,26 @@ fn swap(line: &[u8]) -> Option<String> {
 #[must_use]
 pub fn is_writable(bytes: &[u8], point: &str) -> Option<bool> {
     bytes.split(|byte| *byte == b'\n').find_map(|line| {
-        let mut fields = line.split(u8::is_ascii_whitespace).filter(|field| !field.is_empty());
-        if fields.next()?.starts_with(b"#") || Path::new(&octal::unescape(fields.next()?)) != Path::new(point) {
+        let mut fields = line
+            .split(u8::is_ascii_whitespace)
+            .filter(|field| !field.is_empty());
+        if fields.next()?.starts_with(b"#")
+            || Path::new(&octal::unescape(fields.next()?)) != Path::new(point)
+        {
             return None;
         }
-        Some(!fields.nth(1).unwrap_or_default().split(|byte| *byte == b',').any(|option| option == b"ro"))
+        Some(
+            !fields
+                .nth(1)
+                .unwrap_or_default()
+                .split(|byte| *byte == b',')
+                .any(|option| option == b"ro"),
+        )
     })
 }
 
-/// The device in the first field. A tag such as `UUID=…` becomes the path of the link that udev creates for it.
+/// The device in the first field. A tag such as `UUID=…` becomes the path of the link that udev
+/// creates for it.
 #[must_use]
 pub fn device(what: &str) -> String {
     const TAGS: [(&str, &str); 4] = [
@@ -50,8 +75,13 @@ pub fn device(what: &str) -> String {
         ("PARTUUID=", "/dev/disk/by-partuuid/"),
         ("PARTLABEL=", "/dev/disk/by-partlabel/"),
     ];
-    let tag = TAGS.iter().find_map(|(tag, folder)| Some((what.strip_prefix(tag)?, folder)));
-    tag.map_or_else(|| what.to_owned(), |(value, folder)| format!("{folder}{}", value.trim_matches('"')))
+    let tag = TAGS
+        .iter()
+        .find_map(|(tag, folder)| Some((what.strip_prefix(tag)?, folder)));
+    tag.map_or_else(
+        || what.to_owned(),
+        |(value, folder)| format!("{folder}{}", value.trim_matches('"')),
+    )
 }
 
 #[cfg(test)]
@@ -61,7 +91,10 @@ mod tests {
     use super::*;
 
     fn of(text: &str) -> Vec<String> {
-        swap_entries(text.as_bytes()).into_iter().map(|entry| entry.what).collect()
+        swap_entries(text.as_bytes())
+            .into_iter()
+            .map(|entry| entry.what)
+            .collect()
     }
 
     #[test]

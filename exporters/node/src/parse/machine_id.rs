@@ -1,4 +1,5 @@
-//! `/etc/machine-id`, which is the same on two hosts if their disks are copies. Format: machine-id(5).
+//! `/etc/machine-id`, which is the same on two hosts if their disks are copies. Format:
+//! machine-id(5).
 
 use std::fmt::Write as _;
 
@@ -21,17 +22,31 @@ pub(crate) const RECORDED: &str = "hash ";
 /// The file has no id: before the first boot it is empty or `uninitialized`.
 pub fn short_hash(text: &str) -> Result<String, Malformed> {
     let id = text.trim_end();
-    let is_hex =
-        |text: &str, digits| text.len() == digits && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+    let is_hex = |text: &str, digits| {
+        text.len() == digits
+            && text
+                .bytes()
+                .all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
+    };
     if let Some(hash) = id.strip_prefix(RECORDED).filter(|hash| is_hex(hash, SHOWN)) {
         return Ok(hash.to_owned());
     }
     if !is_hex(id, 32) {
-        let found = if id.is_empty() { "nothing" } else { "something else" };
+        let found = if id.is_empty() {
+            "nothing"
+        } else {
+            "something else"
+        };
         return Err(Malformed::new("32 hexadecimal digits", found));
     }
     let mut shown = String::with_capacity(SHOWN);
-    for byte in Sha256::new().chain_update(PURPOSE).chain_update(id).finalize().iter().take(SHOWN / 2) {
+    for byte in Sha256::new()
+        .chain_update(PURPOSE)
+        .chain_update(id)
+        .finalize()
+        .iter()
+        .take(SHOWN / 2)
+    {
         // Writing to a string cannot fail.
         let _ = write!(shown, "{byte:02x}");
     }
@@ -44,7 +59,10 @@ mod tests {
 
     #[test]
     fn equal_ids_have_equal_hashes_and_no_id_is_shown() {
-        let (one, other) = ("0123456789abcdef0123456789abcdef", "0123456789abcdef0123456789abcdee");
+        let (one, other) = (
+            "0123456789abcdef0123456789abcdef",
+            "0123456789abcdef0123456789abcdee",
+        );
         let hash = short_hash(&format!("{one}\n")).unwrap();
         assert_eq!(hash, short_hash(one).unwrap());
         assert_ne!(hash, short_hash(other).unwrap());
@@ -54,7 +72,13 @@ mod tests {
 
     #[test]
     fn an_invalid_id_has_no_hash() {
-        for text in ["", "uninitialized\n", "0123456789ABCDEF0123456789ABCDEF", &"a".repeat(31), &"a".repeat(33)] {
+        for text in [
+            "",
+            "uninitialized\n",
+            "0123456789ABCDEF0123456789ABCDEF",
+            &"a".repeat(31),
+            &"a".repeat(33),
+        ] {
             let error = short_hash(text).unwrap_err().to_string();
             assert!(!error.contains("abc"), "{error}");
         }

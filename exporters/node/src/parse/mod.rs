@@ -1,4 +1,5 @@
-//! Parsers for the files of a host. Pure functions without files, clocks or metrics, so that tests and fuzzers can call them.
+//! Parsers for the files of a host. Pure functions without files, clocks or metrics, so that tests
+//! and fuzzers can call them.
 
 pub mod arch;
 pub mod auxv;
@@ -30,6 +31,9 @@ impl Malformed {
     const SHOWN: usize = 60;
 
     pub(crate) fn new(expected: &'static str, found: &str) -> Malformed {
-        Malformed { expected, found: found.chars().take(Malformed::SHOWN).collect() }
+        Malformed {
+            expected,
+            found: found.chars().take(Malformed::SHOWN).collect(),
+        }
     }
 }

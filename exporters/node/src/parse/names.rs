@@ -1,13 +1,16 @@
 //! Parses `/etc/hostname`, and checks whether a name is valid for a Kubernetes node.
 
-/// The name in `/etc/hostname`: the first line that is not a comment (hostname(5)). `None` if there is none.
+/// The name in `/etc/hostname`: the first line that is not a comment (hostname(5)). `None` if there
+/// is none.
 #[must_use]
 pub fn of_file(text: &str) -> Option<&str> {
-    text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))
+    text.lines()
+        .map(str::trim)
+        .find(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
-/// Why a name is not valid for a Kubernetes node; `None` if it is valid: a DNS subdomain of RFC 1123 in lower case
-/// (`IsDNS1123Subdomain` of apimachinery).
+/// Why a name is not valid for a Kubernetes node; `None` if it is valid: a DNS subdomain of RFC
+/// 1123 in lower case (`IsDNS1123Subdomain` of apimachinery).
 #[must_use]
 pub fn problem(name: &str) -> Option<String> {
     const LONGEST: usize = 253;
@@ -17,7 +20,9 @@ pub fn problem(name: &str) -> Option<String> {
     if name.len() > LONGEST {
         return Some(format!("it has more than {LONGEST} characters"));
     }
-    name.chars().find_map(letter).or_else(|| name.split('.').find_map(label))
+    name.chars()
+        .find_map(letter)
+        .or_else(|| name.split('.').find_map(label))
 }
 
 fn letter(letter: char) -> Option<String> {
@@ -32,7 +37,9 @@ fn label(label: &str) -> Option<String> {
     const LONGEST: usize = 63;
     match label {
         "" => Some("a part between its dots is empty".into()),
-        label if label.len() > LONGEST => Some(format!("a part between its dots has more than {LONGEST} characters")),
+        label if label.len() > LONGEST => Some(format!(
+            "a part between its dots has more than {LONGEST} characters"
+        )),
         label if label.starts_with('-') || label.ends_with('-') => {
             Some(format!("`{label}` begins or ends with a hyphen"))
         }
@@ -71,7 +78,12 @@ mod tests {
             (&"a.".repeat(127), "253"),
         ] {
             let problem = problem(name);
-            assert!(problem.as_ref().is_some_and(|problem| problem.contains(word)), "{name}: {problem:?}");
+            assert!(
+                problem
+                    .as_ref()
+                    .is_some_and(|problem| problem.contains(word)),
+                "{name}: {problem:?}"
+            );
         }
     }
 

@@ -1,4 +1,5 @@
-//! The kind of swap that `rpi-swap` of Raspberry Pi OS creates at boot. Format: swap.conf(5) of the package.
+//! The kind of swap that `rpi-swap` of Raspberry Pi OS creates at boot. Format: swap.conf(5) of the
+//! package.
 
 use gjallarhorn_host::ini::Ini;
 
@@ -13,13 +14,19 @@ pub enum Mechanism {
     Off,
 }
 
-/// The kind of swap by the merged settings. A missing or unknown value means `auto`, which is `zram+file`.
+/// The kind of swap by the merged settings. A missing or unknown value means `auto`, which is
+/// `zram+file`.
 #[must_use]
 pub fn mechanism(settings: &Ini) -> Mechanism {
     match settings.get("Main", "Mechanism").unwrap_or("auto") {
         "none" => Mechanism::Off,
         "swapfile" if settings.get("File", "FixedSizeMiB") == Some("0") => Mechanism::Off,
-        "swapfile" => Mechanism::File(settings.get("File", "Path").unwrap_or("/var/swap").to_owned()),
+        "swapfile" => Mechanism::File(
+            settings
+                .get("File", "Path")
+                .unwrap_or("/var/swap")
+                .to_owned(),
+        ),
         _ => Mechanism::Zram,
     }
 }
@@ -37,9 +44,18 @@ mod tests {
             ("[Main]\nMechanism=zram+file\n", Mechanism::Zram),
             ("[Main]\nMechanism=off\n", Mechanism::Zram),
             ("[Main]\nMechanism=none\n", Mechanism::Off),
-            ("[Main]\nMechanism=swapfile\n", Mechanism::File("/var/swap".into())),
-            ("[Main]\nMechanism=swapfile\n[File]\nPath=/data/swap\n", Mechanism::File("/data/swap".into())),
-            ("[Main]\nMechanism=swapfile\n[File]\nFixedSizeMiB=0\n", Mechanism::Off),
+            (
+                "[Main]\nMechanism=swapfile\n",
+                Mechanism::File("/var/swap".into()),
+            ),
+            (
+                "[Main]\nMechanism=swapfile\n[File]\nPath=/data/swap\n",
+                Mechanism::File("/data/swap".into()),
+            ),
+            (
+                "[Main]\nMechanism=swapfile\n[File]\nFixedSizeMiB=0\n",
+                Mechanism::Off,
+            ),
         ] {
             assert_eq!(mechanism(&Ini::parse(text)), expected, "{text}");
         }

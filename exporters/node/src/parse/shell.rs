@@ -1,11 +1,16 @@
 //! Settings files in shell syntax (`/etc/default/…`).
 
-/// The last value of a variable without quotes; `None` if it is not set. Shell expressions in the value are not evaluated.
+/// The last value of a variable without quotes; `None` if it is not set. Shell expressions in the
+/// value are not evaluated.
 #[must_use]
 pub fn variable<'t>(text: &'t str, name: &str) -> Option<&'t str> {
     let mut given = text.lines().filter_map(|line| {
         let line = line.trim_start();
-        line.strip_prefix("export ").unwrap_or(line).trim_start().strip_prefix(name)?.strip_prefix('=')
+        line.strip_prefix("export ")
+            .unwrap_or(line)
+            .trim_start()
+            .strip_prefix(name)?
+            .strip_prefix('=')
     });
     given.next_back().map(word)
 }

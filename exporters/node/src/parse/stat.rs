@@ -7,8 +7,13 @@ use super::Malformed;
 /// # Errors
 /// There is no line `btime`, or it has no number.
 pub fn boot_time(text: &str) -> Result<u64, Malformed> {
-    let line = text.lines().find_map(|line| line.strip_prefix("btime ")).unwrap_or_default();
-    line.trim().parse().map_err(|_| Malformed::new("`btime` and seconds", line))
+    let line = text
+        .lines()
+        .find_map(|line| line.strip_prefix("btime "))
+        .unwrap_or_default();
+    line.trim()
+        .parse()
+        .map_err(|_| Malformed::new("`btime` and seconds", line))
 }
 
 #[cfg(test)]
@@ -17,8 +22,18 @@ mod tests {
 
     #[test]
     fn the_time_is_in_the_line_btime() {
-        assert_eq!(boot_time("cpu  1 2\nbtime 1790000000\nprocesses 5\n"), Ok(1_790_000_000));
-        for text in ["", "cpu 1\n", "btime\n", "btime x\n", "btime -1\n", "xbtime 1\n"] {
+        assert_eq!(
+            boot_time("cpu  1 2\nbtime 1790000000\nprocesses 5\n"),
+            Ok(1_790_000_000)
+        );
+        for text in [
+            "",
+            "cpu 1\n",
+            "btime\n",
+            "btime x\n",
+            "btime -1\n",
+            "xbtime 1\n",
+        ] {
             assert!(boot_time(text).is_err(), "{text}");
         }
     }

@@ -1,7 +1,8 @@
 //! `/proc/swaps`: the swap devices that are on.
 //!
-//! Format: `swap_show` of the kernel (mm/swapfile.c). A header line, then a line for each device: the path with octal escapes,
-//! `partition` or `file`, size and used size in KiB, priority. If the file was deleted, ` (deleted)` follows the path.
+//! Format: `swap_show` of the kernel (mm/swapfile.c). A header line, then a line for each device:
+//! the path with octal escapes, `partition` or `file`, size and used size in KiB, priority. If the
+//! file was deleted, ` (deleted)` follows the path.
 
 use gjallarhorn_host::octal;
 
@@ -43,25 +44,34 @@ impl Swaps {
 /// Parses the file.
 ///
 /// # Errors
-/// The first line is not the kernel's header. Other lines that cannot be parsed are in [`Swaps::problems`].
+/// The first line is not the kernel's header. Other lines that cannot be parsed are in
+/// [`Swaps::problems`].
 pub fn swaps(bytes: &[u8]) -> Result<Swaps, Malformed> {
     let mut lines = bytes.split(|byte| *byte == b'\n');
     let header = lines.next().unwrap_or_default();
     if header.split(u8::is_ascii_whitespace).next() != Some(b"Filename") {
-        return Err(Malformed::new("the header of /proc/swaps", &String::from_utf8_lossy(header)));
+        return Err(Malformed::new(
+            "the header of /proc/swaps",
+            &String::from_utf8_lossy(header),
+        ));
     }
     let mut swaps = Swaps::default();
     for line in lines.filter(|line| !line.trim_ascii().is_empty()) {
         match device(line) {
             Some(device) => swaps.devices.push(device),
-            None => swaps.problems.push(Malformed::new("a swap device", &String::from_utf8_lossy(line))),
+            None => swaps.problems.push(Malformed::new(
+                "a swap device",
+                &String::from_utf8_lossy(line),
+            )),
         }
     }
     Ok(swaps)
 }
 
 fn device(line: &[u8]) -> Option<Device> {
-    let mut fields = line.split(u8::is_ascii_whitespace).filter(|field| !field.is_empty());
+    let mut fields = line
+        .split(u8::is_ascii_whitespace)
+        .filter(|field| !field.is_empty());
     let path = octal::unescape(fields.next()?);
     let form = fields.next()?;
     let (size, used) = (kibibytes(fields.next()?)?, kibibytes(fields.next()?)?);
@@ -71,7 +81,13 @@ fn device(line: &[u8]) -> Option<Device> {
         None => (path, false),
     };
     let kind = kind(&path, form)?;
-    fields.next().is_none().then_some(Device { path, kind, size, used, deleted })
+    fields.next().is_none().then_some(Device {
+        path,
+        kind,
+        size,
+        used,
+        deleted,
+    })
 }
 
 fn kind(path: &str, form: &[u8]) -> Option<Kind> {
@@ -87,11 +103,15 @@ fn kind(path: &str, form: &[u8]) -> Option<Kind> {
 #[must_use]
 pub fn is_zram(path: &str) -> bool {
     let number = path.strip_prefix("/dev/zram");
-    number.is_some_and(|number| !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit()))
+    number.is_some_and(|number| {
+        !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit())
+    })
 }
 
 fn kibibytes(field: &[u8]) -> Option<u64> {
-    let digits = std::str::from_utf8(field).ok().filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?;
+    let digits = std::str::from_utf8(field)
+        .ok()
+        .filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?;
     digits.parse::<u64>().ok()?.checked_mul(1024)
 }
 
@@ -110,16 +130,27 @@ mod tests {
     #[test]
     fn a_header_without_devices_is_no_swap() {
         assert!(of("").is_off());
-        assert!(swaps(b"Filename\t\t\t\tType\t\tSize\tUsed\tPriority").unwrap().is_off(), "as kernels before 5.9");
+        assert!(
+            swaps(b"Filename\t\t\t\tType\t\tSize\tUsed\tPriority")
+                .unwrap()
+                .is_off(),
+            "as kernels before 5.9"
+        );
     }
 
     #[test]
     fn every_kind_of_device_is_parsed() {
-        let swaps = of("/dev/zram0                              partition\t242480\t\t4\t\t100\n\
+        let swaps = of(
+            "/dev/zram0                              partition\t242480\t\t4\t\t100\n\
                         /dev/sda2                               partition\t1000\t\t0\t\t-2\n\
                         /swap\\040file\\040(deleted)            file\t\t8388604\t\t0\t\t-3\n\
-                        /dev/zramp/zram1 partition 1 0 -4\n");
-        let devices: Vec<_> = swaps.devices.iter().map(|one| (one.path.as_str(), one.kind, one.deleted)).collect();
+                        /dev/zramp/zram1 partition 1 0 -4\n",
+        );
+        let devices: Vec<_> = swaps
+            .devices
+            .iter()
+            .map(|one| (one.path.as_str(), one.kind, one.deleted))
+            .collect();
         assert_eq!(
             devices,
             [
@@ -129,7 +160,10 @@ mod tests {
                 ("/dev/zramp/zram1", Kind::Partition, false),
             ]
         );
-        assert_eq!((swaps.devices[0].size, swaps.devices[0].used), (242_480 * 1024, 4096));
+        assert_eq!(
+            (swaps.devices[0].size, swaps.devices[0].used),
+            (242_480 * 1024, 4096)
+        );
         assert_eq!(swaps.problems, []);
     }
 
@@ -146,7 +180,11 @@ mod tests {
             "\u{1F984}\n",
         ] {
             let swaps = of(line);
-            assert_eq!((swaps.devices.len(), swaps.problems.len()), (0, 1), "{line}");
+            assert_eq!(
+                (swaps.devices.len(), swaps.problems.len()),
+                (0, 1),
+                "{line}"
+            );
             assert!(!swaps.is_off());
         }
     }

@@ -6,13 +6,18 @@ const ENDING: &str = ".swap";
 /// The unit of a device or file: `/dev/sda2` is `dev-sda2.swap`, `/swap.img` is `swap.img.swap`.
 #[must_use]
 pub fn of_path(path: &str) -> String {
-    let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
+    let parts: Vec<&str> = path
+        .split('/')
+        .filter(|part| !part.is_empty() && *part != ".")
+        .collect();
     let mut name = String::new();
     for (place, byte) in parts.join("/").bytes().enumerate() {
         match byte {
             b'/' => name.push('-'),
             b'.' if place == 0 => name.push_str("\\x2e"),
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b':' | b'_' | b'.' => name.push(char::from(byte)),
+            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b':' | b'_' | b'.' => {
+                name.push(char::from(byte))
+            }
             other => name.push_str(&format!("\\x{other:02x}")),
         }
     }
@@ -25,7 +30,10 @@ pub fn of_path(path: &str) -> String {
 /// The path of a swap unit; `None` if the name is not an escaped path.
 #[must_use]
 pub fn to_path(unit: &str) -> Option<String> {
-    let mut rest = unit.strip_suffix(ENDING).filter(|name| !name.is_empty() && *name != "-")?.as_bytes();
+    let mut rest = unit
+        .strip_suffix(ENDING)
+        .filter(|name| !name.is_empty() && *name != "-")?
+        .as_bytes();
     let mut bytes = vec![b'/'];
     while let Some((first, after)) = rest.split_first() {
         rest = after;
@@ -43,7 +51,9 @@ pub fn to_path(unit: &str) -> Option<String> {
 }
 
 fn digit(byte: u8) -> Option<u8> {
-    char::from(byte).to_digit(16).and_then(|value| u8::try_from(value).ok())
+    char::from(byte)
+        .to_digit(16)
+        .and_then(|value| u8::try_from(value).ok())
 }
 
 #[cfg(test)]
@@ -58,19 +68,34 @@ mod tests {
             ("/dev/sda2", "dev-sda2.swap"),
             ("/swap.img", "swap.img.swap"),
             ("//var//swap/", "var-swap.swap"),
-            ("/dev/disk/by-uuid/ab-cd", r"dev-disk-by\x2duuid-ab\x2dcd.swap"),
+            (
+                "/dev/disk/by-uuid/ab-cd",
+                r"dev-disk-by\x2duuid-ab\x2dcd.swap",
+            ),
             ("/.hidden swap", r"\x2ehidden\x20swap.swap"),
             ("/ü", r"\xc3\xbc.swap"),
             ("/", "-.swap"),
         ] {
             assert_eq!(of_path(path), unit);
         }
-        assert_eq!(to_path(r"dev-disk-by\x2duuid-ab\x2dcd.swap").as_deref(), Some("/dev/disk/by-uuid/ab-cd"));
+        assert_eq!(
+            to_path(r"dev-disk-by\x2duuid-ab\x2dcd.swap").as_deref(),
+            Some("/dev/disk/by-uuid/ab-cd")
+        );
     }
 
     #[test]
     fn other_units_have_no_path() {
-        for unit in ["", ".swap", "-.swap", "swap.target", r"a\x2.swap", r"a\xzz.swap", r"a\.swap", r"a\x+1.swap"] {
+        for unit in [
+            "",
+            ".swap",
+            "-.swap",
+            "swap.target",
+            r"a\x2.swap",
+            r"a\xzz.swap",
+            r"a\.swap",
+            r"a\x+1.swap",
+        ] {
             assert_eq!(to_path(unit), None, "{unit}");
         }
     }

@@ -38,21 +38,33 @@ pub(crate) struct Restorers {
 
 impl<T> Reading<T> {
     pub(super) fn new(taken: Timestamp, value: T) -> Reading<T> {
-        Reading { taken, value: Arc::new(value) }
+        Reading {
+            taken,
+            value: Arc::new(value),
+        }
     }
 }
 
 impl<T> Clone for Reading<T> {
     fn clone(&self) -> Self {
-        Reading { taken: self.taken, value: Arc::clone(&self.value) }
+        Reading {
+            taken: self.taken,
+            value: Arc::clone(&self.value),
+        }
     }
 }
 
 impl Readings {
     /// The readings for which `is_current` returns true, given their source and time.
     pub(super) fn current(&self, is_current: impl Fn(&str, Timestamp) -> bool) -> Readings {
-        fn keep<T>(reading: &Option<Reading<T>>, is_current: impl Fn(Timestamp) -> bool) -> Option<Reading<T>> {
-            reading.as_ref().filter(|reading| is_current(reading.taken)).cloned()
+        fn keep<T>(
+            reading: &Option<Reading<T>>,
+            is_current: impl Fn(Timestamp) -> bool,
+        ) -> Option<Reading<T>> {
+            reading
+                .as_ref()
+                .filter(|reading| is_current(reading.taken))
+                .cloned()
         }
         Readings {
             swaps: keep(&self.swaps, |taken| is_current(SWAP_WATCH, taken)),
@@ -70,7 +82,10 @@ impl Readings {
             self.names.as_ref().map(|reading| reading.taken),
             self.restorers.as_ref().map(|reading| reading.taken),
         ];
-        taken.into_iter().flatten().min_by_key(|taken| taken.monotonic)
+        taken
+            .into_iter()
+            .flatten()
+            .min_by_key(|taken| taken.monotonic)
     }
 
     /// The values for the checks.

@@ -1,7 +1,7 @@
 //! Operating system, memory and temperature of this machine, for the first line of `explain node`.
 //!
-//! They come from the crate sysinfo, which always reads below `/` and has no limits or timeouts. So they are only read for
-//! `explain`, on its own thread, and not used for metrics.
+//! They come from the crate sysinfo, which always reads below `/` and has no limits or timeouts. So
+//! they are only read for `explain`, on its own thread, and not used for metrics.
 
 use gjallarhorn_host::root::Root;
 use sysinfo::{Components, MemoryRefreshKind, RefreshKind, System};
@@ -45,8 +45,12 @@ fn memory() -> Option<u64> {
 
 fn warmest() -> Option<(String, f32)> {
     let sensors = Components::new_with_refreshed_list().ok()?;
-    let temperatures = sensors.iter().filter_map(|one| Some((one.label().to_owned(), one.temperature()?)));
-    temperatures.filter(|(_, celsius)| PLAUSIBLE.contains(celsius)).max_by(|(_, one), (_, other)| one.total_cmp(other))
+    let temperatures = sensors
+        .iter()
+        .filter_map(|one| Some((one.label().to_owned(), one.temperature()?)));
+    temperatures
+        .filter(|(_, celsius)| PLAUSIBLE.contains(celsius))
+        .max_by(|(_, one), (_, other)| one.total_cmp(other))
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Reads properties of the kernel: hostname, control groups, page size, boot time. None of these files can block.
+//! Reads properties of the kernel: hostname, control groups, page size, boot time. None of these
+//! files can block.
 
 use std::fs;
 use std::path::Path;
@@ -44,7 +45,11 @@ impl Kernel {
         let auxv = auxv(root);
         let arch = root.text("proc/sys/kernel/arch", WORD_LIMIT).ok();
         // A 64-bit process needs a 64-bit kernel. A 32-bit one runs on both.
-        let wide = auxv.as_ref().ok().filter(|auxv| auxv.is_64bit).map(|_| true);
+        let wide = auxv
+            .as_ref()
+            .ok()
+            .filter(|auxv| auxv.is_64bit)
+            .map(|_| true);
         Kernel {
             hostname: hostname(root),
             memory_cgroup: memory_cgroup(root),
@@ -66,13 +71,15 @@ pub fn swaps(root: &Root) -> Result<Swaps, Failure> {
 
 fn hostname(root: &Root) -> Result<String, Failure> {
     let path = "proc/sys/kernel/hostname";
-    // The file always has the name in the namespace of this process, even if it is mounted elsewhere. A recording has no such
-    // link.
+    // The file always has the name in the namespace of this process, even if it is mounted
+    // elsewhere. A recording has no such link.
     let namespace = text_of_link(root, "proc/self/ns/uts");
     let is_another = namespace.is_some_and(|namespace| namespace != FIRST_UTS);
-    // A machine that is an LXC container also has its own namespace, but no hostname is mounted into it.
+    // A machine that is an LXC container also has its own namespace, but no hostname is mounted
+    // into it.
     if is_another && (!root.is_own() || root.is_of_container()) {
-        let why = "this container has a hostname of its own; with the host's network it has the host's";
+        let why =
+            "this container has a hostname of its own; with the host's network it has the host's";
         return Err(Failure::new(FailureKind::Unsupported, "read", path).because(why));
     }
     Ok(root.text(path, WORD_LIMIT)?.trim_end().to_owned())
@@ -82,7 +89,9 @@ fn memory_cgroup(root: &Root) -> Result<bool, Failure> {
     let unified = root.text("sys/fs/cgroup/cgroup.controllers", WORD_LIMIT);
     match absent_is(None, unified.map(Some))? {
         Some(text) => Ok(cgroups::memory_of_controllers(&text)),
-        None => Ok(cgroups::memory_of_table(&root.text("proc/cgroups", WORD_LIMIT)?)),
+        None => Ok(cgroups::memory_of_table(
+            &root.text("proc/cgroups", WORD_LIMIT)?,
+        )),
     }
 }
 

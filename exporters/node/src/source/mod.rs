@@ -1,6 +1,7 @@
 //! Reads files of the kernel, the names of the host, and what turns swap on at boot.
 //!
-//! Every path is below a given root, which can also be a recorded machine or, in a container, the mounted root of the host.
+//! Every path is below a given root, which can also be a recorded machine or, in a container, the
+//! mounted root of the host.
 
 pub mod facts;
 pub mod kernel;

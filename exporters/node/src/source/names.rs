@@ -22,7 +22,8 @@ const KUBELET_FOLDER: &str = "var/lib/kubelet";
 pub struct Names {
     /// The name in `/etc/hostname`.
     pub file: Result<String, Failure>,
-    /// Where the name of the Kubernetes node comes from; `None` if this host does not look like a node.
+    /// Where the name of the Kubernetes node comes from; `None` if this host does not look like a
+    /// node.
     pub node: Result<Option<Node>, Failure>,
     /// Whether this host is a Kubernetes node: its name is configured, or there is a kubelet.
     pub is_node: Result<bool, Failure>,
@@ -39,9 +40,11 @@ pub enum Node {
     Overridden(String),
     /// The hostname in lower case, which the kubelet uses by default.
     Hostname,
-    /// The certificate that the kubelet got when it was installed or has joined. It keeps this name when the host is renamed.
+    /// The certificate that the kubelet got when it was installed or has joined. It keeps this name
+    /// when the host is renamed.
     Joined(String),
-    /// Both the configuration and the arguments of the kubelet, so it may differ from the hostname on purpose.
+    /// Both the configuration and the arguments of the kubelet, so it may differ from the hostname
+    /// on purpose.
     Intended(String),
 }
 
@@ -62,15 +65,20 @@ fn file(root: &Root) -> Result<String, Failure> {
     root.is_of_host()?;
     let path = "etc/hostname";
     let text = root.text(path, WORD_LIMIT)?;
-    let name = names::of_file(&text).ok_or_else(|| malformed(path, Malformed::new("a name", &text)))?;
+    let name =
+        names::of_file(&text).ok_or_else(|| malformed(path, Malformed::new("a name", &text)))?;
     Ok(name.to_owned())
 }
 
 fn node(root: &Root, configured: Option<&str>) -> Result<Option<Node>, Failure> {
-    let Some(name) = configured else { return of_kubelet(root) };
+    let Some(name) = configured else {
+        return of_kubelet(root);
+    };
     Ok(Some(match of_kubelet(root) {
         // The kubelet registers its name in lower case.
-        Ok(Some(Node::Overridden(own))) if own.eq_ignore_ascii_case(name) => Node::Intended(own.to_lowercase()),
+        Ok(Some(Node::Overridden(own))) if own.eq_ignore_ascii_case(name) => {
+            Node::Intended(own.to_lowercase())
+        }
         _ => Node::Configured(name.to_owned()),
     }))
 }
@@ -79,12 +87,23 @@ fn node(root: &Root, configured: Option<&str>) -> Result<Option<Node>, Failure> 
 fn of_kubelet(root: &Root) -> Result<Option<Node>, Failure> {
     root.is_of_host()?;
     let text = |path| absent_is(None, root.text(path, ARGUMENTS_LIMIT).map(Some));
-    let Some(arguments) = text(KUBELET)? else { return Ok(None) };
-    if let Some(name) = kubelet::hostname_override(&arguments).map_err(|error| malformed(KUBELET, error))? {
+    let Some(arguments) = text(KUBELET)? else {
+        return Ok(None);
+    };
+    if let Some(name) =
+        kubelet::hostname_override(&arguments).map_err(|error| malformed(KUBELET, error))?
+    {
         return Ok(Some(Node::Overridden(name)));
     }
-    let joined = text(CERTIFICATE)?.map(|pem| kubelet::joined_name(&pem)).transpose();
-    Ok(Some(joined.map_err(|error| malformed(CERTIFICATE, error))?.flatten().map_or(Node::Hostname, Node::Joined)))
+    let joined = text(CERTIFICATE)?
+        .map(|pem| kubelet::joined_name(&pem))
+        .transpose();
+    Ok(Some(
+        joined
+            .map_err(|error| malformed(CERTIFICATE, error))?
+            .flatten()
+            .map_or(Node::Hostname, Node::Joined),
+    ))
 }
 
 fn is_node(root: &Root, configured: Option<&str>) -> Result<bool, Failure> {
@@ -95,7 +114,8 @@ fn is_node(root: &Root, configured: Option<&str>) -> Result<bool, Failure> {
     Ok(is_there(root, KUBELET)? || is_there(root, KUBELET_FOLDER)?)
 }
 
-/// Whether a file exists, also if it cannot be accessed: only root can read the arguments of the kubelet in MicroK8s.
+/// Whether a file exists, also if it cannot be accessed: only root can read the arguments of the
+/// kubelet in MicroK8s.
 fn is_there(root: &Root, path: &str) -> Result<bool, Failure> {
     match root.entry(path) {
         Ok(entry) => Ok(entry != Entry::Absent),

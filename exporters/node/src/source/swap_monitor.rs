@@ -1,9 +1,12 @@
 //! Waits for changes of `/proc/swaps`, so that it does not have to be read every second.
 //!
-//! `poll` with POLLPRI returns each time swap is turned on or off (`swaps_poll` in mm/swapfile.c, since 2.6.39). This does not
-//! work with a recording.
+//! `poll` with POLLPRI returns each time swap is turned on or off (`swaps_poll` in mm/swapfile.c,
+//! since 2.6.39). This does not work with a recording.
 
-#![expect(clippy::disallowed_methods, reason = "the file is waited for and never read here")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the file is waited for and never read here"
+)]
 
 use std::fs::File;
 use std::os::fd::{AsFd as _, OwnedFd};
@@ -26,7 +29,8 @@ pub struct SwapMonitor {
 }
 
 impl SwapMonitor {
-    /// Starts the thread, which gives a nudge at each change. `None` if the kernel does not report changes.
+    /// Starts the thread, which gives a nudge at each change. `None` if the kernel does not report
+    /// changes.
     ///
     /// # Errors
     /// The file cannot be opened, or the thread cannot be started.
@@ -36,24 +40,32 @@ impl SwapMonitor {
         if fstatfs(&file).is_ok_and(|kind| kind.filesystem_type() != PROC_SUPER_MAGIC) {
             return Ok(None);
         }
-        let system = |error: std::io::Error| Failure::new(FailureKind::Refused, "wait for", "swap").because(error);
+        let system = |error: std::io::Error| {
+            Failure::new(FailureKind::Refused, "wait for", "swap").because(error)
+        };
         let (ended, open) = pipe2(OFlag::O_CLOEXEC).map_err(|errno| system(errno.into()))?;
         let nudge = nudge.clone();
         let thread = thread::Builder::new().name("swap_notice".into());
-        thread.spawn(move || wait(&file, &ended, &nudge)).map_err(system)?;
+        thread
+            .spawn(move || wait(&file, &ended, &nudge))
+            .map_err(system)?;
         Ok(Some(SwapMonitor { _open: open }))
     }
 }
 
 fn wait(file: &File, ended: &OwnedFd, nudge: &Nudge) {
     loop {
-        let mut files = [PollFd::new(file.as_fd(), PollFlags::POLLPRI), PollFd::new(ended.as_fd(), PollFlags::empty())];
+        let mut files = [
+            PollFd::new(file.as_fd(), PollFlags::POLLPRI),
+            PollFd::new(ended.as_fd(), PollFlags::empty()),
+        ];
         let woken = poll(&mut files, PollTimeout::NONE);
         let [swaps, end] = files.map(|one| one.revents().unwrap_or(PollFlags::empty()));
         match woken {
             Err(Errno::EINTR) => {}
             Ok(_) if end.is_empty() && swaps.contains(PollFlags::POLLPRI) => nudge.give(),
-            // The role has ended, or there was an unexpected result, which would be returned again at once.
+            // The role has ended, or there was an unexpected result, which would be returned again
+            // at once.
             _ => return,
         }
     }
@@ -70,7 +82,8 @@ mod tests {
     fn changes_of_a_recording_are_not_reported() {
         let swap_monitor = SwapMonitor::start(&Root::new(&recorded("ubuntu")), &Nudge::default());
         assert!(swap_monitor.unwrap().is_none());
-        let nothing = SwapMonitor::start(&Root::new(Path::new("/proc/self/task")), &Nudge::default());
+        let nothing =
+            SwapMonitor::start(&Root::new(Path::new("/proc/self/task")), &Nudge::default());
         assert_eq!(nothing.unwrap_err().kind, FailureKind::Absent);
     }
 

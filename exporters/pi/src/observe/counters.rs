@@ -1,12 +1,16 @@
-//! The counters of the sampler: events, active time and temperatures between two scrapes. They last until the program ends.
+//! The counters of the sampler: events, active time and temperatures between two scrapes. They last
+//! until the program ends.
 //!
-//! An event is a rising edge: a condition is active now and was not active when it was last read. A condition that is already
-//! active at the first reading is no event. Three values report under-voltage, but one voltage drop must count once:
+//! An event is a rising edge: a condition is active now and was not active when it was last read. A
+//! condition that is already active at the first reading is no event. Three values report
+//! under-voltage, but one voltage drop must count once:
 //!
-//! - the firmware's bit, set while the voltage is low; it is seen only if it is still set at the next reading;
+//! - the firmware's bit, set while the voltage is low; it is seen only if it is still set at the
+//!   next reading;
 //! - the firmware's since-boot bit, set by the first drop after boot, even by a short one;
-//! - the kernel's alarm, set for two seconds after each drop, with a delay of up to two seconds. An alarm within
-//!   [`ALARM_DELAY`] after one of the bits belongs to the same drop; an alarm without a bit always counts.
+//! - the kernel's alarm, set for two seconds after each drop, with a delay of up to two seconds. An
+//!   alarm within [`ALARM_DELAY`] after one of the bits belongs to the same drop; an alarm without
+//!   a bit always counts.
 
 use std::time::Duration;
 
@@ -17,7 +21,8 @@ use crate::parse::throttle::{Bits, Condition};
 /// Upper bounds of the buckets of temperature, °C.
 pub const BOUNDS: [f64; 8] = [40.0, 50.0, 60.0, 70.0, 75.0, 80.0, 82.0, 85.0];
 
-/// The alarm can start this long after a voltage drop: the kernel reads it every two seconds, the sampler every second.
+/// The alarm can start this long after a voltage drop: the kernel reads it every two seconds, the
+/// sampler every second.
 const ALARM_DELAY: Duration = Duration::from_secs(3);
 
 /// The values of one round of the sampler. `None` if a value could not be read.
@@ -25,7 +30,8 @@ const ALARM_DELAY: Duration = Duration::from_secs(3);
 pub struct Sample {
     /// The throttle bits.
     pub bits: Option<Bits>,
-    /// Whether the bits came from the text command. A driver clears the since-boot bits of the property tag.
+    /// Whether the bits came from the text command. A driver clears the since-boot bits of the
+    /// property tag.
     pub is_text: bool,
     /// The kernel's under-voltage alarm.
     pub alarm: Option<bool>,
@@ -40,10 +46,13 @@ impl Sample {
         self.bits.filter(|_| self.is_text)
     }
 
-    /// Whether a condition is active: by the firmware's bit, or for under-voltage without that bit by the kernel's alarm.
+    /// Whether a condition is active: by the firmware's bit, or for under-voltage without that bit
+    /// by the kernel's alarm.
     #[must_use]
     pub fn is_active(&self, condition: Condition) -> Option<bool> {
-        self.bits.map(|bits| bits.now(condition)).or(self.alarm_of(condition))
+        self.bits
+            .map(|bits| bits.now(condition))
+            .or(self.alarm_of(condition))
     }
 
     fn alarm_of(&self, condition: Condition) -> Option<bool> {
@@ -97,7 +106,10 @@ impl Counters {
     /// Counts the values that were read at `now`. `interval` is the sampler's interval.
     pub fn add(&mut self, sample: &Sample, now: Timestamp, interval: Duration) {
         self.samples += 1;
-        if self.last.is_some_and(|last| now.since(last) >= interval * 3 / 2) {
+        if self
+            .last
+            .is_some_and(|last| now.since(last) >= interval * 3 / 2)
+        {
             self.late += 1;
         }
         self.last = Some(now);
@@ -135,14 +147,23 @@ impl ConditionCounters {
     }
 
     /// Whether the condition begins with these values.
-    fn begins(&self, bit: Option<bool>, since_boot: Option<bool>, alarm: Option<bool>, now: Timestamp) -> bool {
+    fn begins(
+        &self,
+        bit: Option<bool>,
+        since_boot: Option<bool>,
+        alarm: Option<bool>,
+        now: Timestamp,
+    ) -> bool {
         let was_active = self.bit == Some(true) || self.alarm == Some(true);
-        let is_same_drop = self.last_bit.is_some_and(|then| now.since(then) <= ALARM_DELAY);
+        let is_same_drop = self
+            .last_bit
+            .is_some_and(|then| now.since(then) <= ALARM_DELAY);
         let by_alarm = rises(self.alarm, alarm) && !is_same_drop;
         !was_active && (rises(self.bit, bit) || rises(self.since_boot, since_boot) || by_alarm)
     }
 
-    /// Adds the time since the last reading if the condition is active. A gap counts as two intervals at most.
+    /// Adds the time since the last reading if the condition is active. A gap counts as two
+    /// intervals at most.
     fn add_active_time(&mut self, is_active: Option<bool>, now: Timestamp, interval: Duration) {
         let Some(is_active) = is_active else { return };
         if is_active && let Some(then) = self.last_known {

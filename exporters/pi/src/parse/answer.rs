@@ -1,4 +1,5 @@
-//! The answers of the child process: the device and the firmware's message or an error. The child does not parse messages.
+//! The answers of the child process: the device and the firmware's message or an error. The child
+//! does not parse messages.
 
 use super::message::{self, MAX_BYTES};
 
@@ -50,14 +51,19 @@ pub struct Answer {
 pub struct InvalidAnswer;
 
 impl Answer {
-    /// Appends the encoded answer: the device, the kind of outcome, and its bytes. A message is encoded as its length (u32,
-    /// little endian) and its bytes without the zeros at the end, which are most of the 4 KiB of a text answer.
+    /// Appends the encoded answer: the device, the kind of outcome, and its bytes. A message is
+    /// encoded as its length (u32, little endian) and its bytes without the zeros at the end, which
+    /// are most of the 4 KiB of a text answer.
     pub fn encode(&self, encoded: &mut Vec<u8>) {
         let device = u8::from(self.device == Device::Vcio);
         match &self.outcome {
             Outcome::Message(message) => {
                 encoded.extend([device, 0]);
-                encoded.extend(u32::try_from(message.len()).unwrap_or(u32::MAX).to_le_bytes());
+                encoded.extend(
+                    u32::try_from(message.len())
+                        .unwrap_or(u32::MAX)
+                        .to_le_bytes(),
+                );
                 encoded.extend_from_slice(message::without_trailing_zeros(message));
             }
             Outcome::OpenFailed(errno) => {
@@ -80,13 +86,19 @@ impl Answer {
     /// # Errors
     /// The bytes are not a valid answer.
     pub fn decode(bytes: &[u8]) -> Result<Answer, InvalidAnswer> {
-        let [device, kind, rest @ ..] = bytes else { return Err(InvalidAnswer) };
+        let [device, kind, rest @ ..] = bytes else {
+            return Err(InvalidAnswer);
+        };
         let device = match device {
             0 => Device::Gencmd,
             1 => Device::Vcio,
             _ => return Err(InvalidAnswer),
         };
-        let errno = || <[u8; 4]>::try_from(rest).map(i32::from_le_bytes).map_err(|_| InvalidAnswer);
+        let errno = || {
+            <[u8; 4]>::try_from(rest)
+                .map(i32::from_le_bytes)
+                .map_err(|_| InvalidAnswer)
+        };
         let outcome = match kind {
             0 => Outcome::Message(message(rest)?),
             1 => Outcome::OpenFailed(errno()?),
@@ -137,11 +149,22 @@ mod tests {
             Outcome::NotAsked("no such file".into()),
         ] {
             for device in [Device::Gencmd, Device::Vcio] {
-                let answer = Answer { device, outcome: outcome.clone() };
+                let answer = Answer {
+                    device,
+                    outcome: outcome.clone(),
+                };
                 assert_eq!(Answer::decode(&encoded(&answer)), Ok(answer));
             }
         }
-        for bytes in [&[][..], &[0], &[2, 0], &[0, 4], &[0, 1, 1], &[0, 0, 0, 0, 0], &[0, 0, 1, 0, 0, 0, 7, 7]] {
+        for bytes in [
+            &[][..],
+            &[0],
+            &[2, 0],
+            &[0, 4],
+            &[0, 1, 1],
+            &[0, 0, 0, 0, 0],
+            &[0, 0, 1, 0, 0, 0, 7, 7],
+        ] {
             assert_eq!(Answer::decode(bytes), Err(InvalidAnswer), "{bytes:?}");
         }
     }
@@ -149,9 +172,20 @@ mod tests {
     #[test]
     fn zeros_after_a_text_are_not_encoded() {
         let outcome = Outcome::Message(response::text(ALL[0], b"throttled=0x0"));
-        assert_eq!(encoded(&Answer { device: Device::Gencmd, outcome }).len(), 2 + 4 + 8 + 12 + 4 + 13);
+        assert_eq!(
+            encoded(&Answer {
+                device: Device::Gencmd,
+                outcome
+            })
+            .len(),
+            2 + 4 + 8 + 12 + 4 + 13
+        );
         let huge = [&[0, 0][..], &u32::MAX.to_le_bytes()].concat();
-        assert_eq!(Answer::decode(&huge), Err(InvalidAnswer), "longer than any message");
+        assert_eq!(
+            Answer::decode(&huge),
+            Err(InvalidAnswer),
+            "longer than any message"
+        );
     }
 
     proptest! {

@@ -1,7 +1,8 @@
 //! The properties of the device tree, and the board by its model and revision code.
 //!
-//! Cells of the device tree are 32-bit and **big-endian** on every machine, texts end with NUL. The revision code gives the
-//! size of the memory (`raspirev` manual page: `NOQuuuWuFMMMCCCCPPPPTTTTTTTTRRRR`).
+//! Cells of the device tree are 32-bit and **big-endian** on every machine, texts end with NUL. The
+//! revision code gives the size of the memory (`raspirev` manual page:
+//! `NOQuuuWuFMMMCCCCPPPPTTTTTTTTRRRR`).
 
 /// The names of all models start with this.
 const NAME: &str = "Raspberry Pi";
@@ -28,9 +29,18 @@ pub struct Board {
 impl Board {
     /// The board by the properties `model`, `compatible` and `linux,revision` of the device tree.
     #[must_use]
-    pub fn from_device_tree(model: Option<&[u8]>, compatible: Option<&[u8]>, revision: Option<&[u8]>) -> Board {
+    pub fn from_device_tree(
+        model: Option<&[u8]>,
+        compatible: Option<&[u8]>,
+        revision: Option<&[u8]>,
+    ) -> Board {
         let names = compatible.map(texts).unwrap_or_default();
-        let after = |maker: &str| names.iter().find_map(|name| name.strip_prefix(maker)).unwrap_or_default();
+        let after = |maker: &str| {
+            names
+                .iter()
+                .find_map(|name| name.strip_prefix(maker))
+                .unwrap_or_default()
+        };
         Board {
             model: model.and_then(text).unwrap_or_default().to_owned(),
             board: after(MAKER).to_owned(),
@@ -48,19 +58,22 @@ impl Board {
     /// The size of its memory (`8GB`); empty if the code does not say it.
     #[must_use]
     pub fn memory(&self) -> String {
-        let Some(code) = self.revision.filter(|code| code & NEW_STYLE != 0) else { return String::new() };
+        let Some(code) = self.revision.filter(|code| code & NEW_STYLE != 0) else {
+            return String::new();
+        };
         match code >> 20 & 0b111 {
             power @ 0..=1 => format!("{}MB", 256 << power),
             power => format!("{}GB", 1 << (power - 2)),
         }
     }
 
-    /// Whether it can detect under-voltage: all boards since the B+ can, the Zero series cannot (documentation,
-    /// `power-supplies.adoc`). `None` if that is unknown for the model.
+    /// Whether it can detect under-voltage: all boards since the B+ can, the Zero series cannot
+    /// (documentation, `power-supplies.adoc`). `None` if that is unknown for the model.
     #[must_use]
     pub fn detects_undervoltage(&self) -> Option<bool> {
         let model = self.model.strip_prefix(NAME)?.trim_start();
-        // The first two models have no detector; compute modules are powered by their carrier board.
+        // The first two models have no detector; compute modules are powered by their carrier
+        // board.
         let without = ["Zero", "Model A Rev", "Model B Rev"];
         if without.iter().any(|name| model.starts_with(name)) {
             Some(false)
@@ -88,11 +101,16 @@ pub fn flag(property: &[u8]) -> Option<bool> {
     }
 }
 
-/// A list of texts (`compatible`). Texts that are not UTF-8 or have control characters are left out.
+/// A list of texts (`compatible`). Texts that are not UTF-8 or have control characters are left
+/// out.
 #[must_use]
 pub fn texts(property: &[u8]) -> Vec<&str> {
-    let parts = property.split(|byte| *byte == 0).filter_map(|part| std::str::from_utf8(part).ok());
-    parts.filter(|text| !text.is_empty() && !text.contains(char::is_control)).collect()
+    let parts = property
+        .split(|byte| *byte == 0)
+        .filter_map(|part| std::str::from_utf8(part).ok());
+    parts
+        .filter(|text| !text.is_empty() && !text.contains(char::is_control))
+        .collect()
 }
 
 /// One text (`model`), the first if there are several.
@@ -108,7 +126,10 @@ mod tests {
     use super::*;
 
     fn named(model: &str) -> Board {
-        Board { model: model.into(), ..Board::default() }
+        Board {
+            model: model.into(),
+            ..Board::default()
+        }
     }
 
     #[test]
@@ -118,20 +139,40 @@ mod tests {
             Some(b"raspberrypi,5-model-b\0brcm,bcm2712\0"),
             Some(&0xd0_4170_u32.to_be_bytes()),
         );
-        assert_eq!((&tree.board[..], &tree.soc[..], tree.revision), ("5-model-b", "bcm2712", Some(0xd0_4170)));
+        assert_eq!(
+            (&tree.board[..], &tree.soc[..], tree.revision),
+            ("5-model-b", "bcm2712", Some(0xd0_4170))
+        );
         assert_eq!((tree.memory(), tree.is_pi()), ("8GB".to_owned(), true));
         assert!(!Board::from_device_tree(None, None, None).is_pi());
-        assert!(!Board::from_device_tree(Some(b"Radxa ROCK 5B\0"), Some(b"radxa,rock-5b\0"), None).is_pi());
+        assert!(
+            !Board::from_device_tree(Some(b"Radxa ROCK 5B\0"), Some(b"radxa,rock-5b\0"), None)
+                .is_pi()
+        );
     }
 
     #[test]
     fn memory_is_known_from_new_style_codes() {
-        let memory = |code| Board { revision: Some(code), ..Board::default() }.memory();
+        let memory = |code| {
+            Board {
+                revision: Some(code),
+                ..Board::default()
+            }
+            .memory()
+        };
         assert_eq!(
-            (memory(0xa0_2082), memory(0x90_2120), memory(0xc0_3111), memory(0xe0_4171)),
+            (
+                memory(0xa0_2082),
+                memory(0x90_2120),
+                memory(0xc0_3111),
+                memory(0xe0_4171)
+            ),
             ("1GB".into(), "512MB".into(), "4GB".into(), "16GB".into())
         );
-        assert_eq!((memory(0x000e), memory(0x0001_000e)), (String::new(), String::new()));
+        assert_eq!(
+            (memory(0x000e), memory(0x0001_000e)),
+            (String::new(), String::new())
+        );
     }
 
     #[test]
@@ -162,13 +203,22 @@ mod tests {
         assert_eq!(cell(&[0, 0, 0x13, 0x88]), Some(5000));
         assert_eq!(cell(&[0, 0, 0, 0, 0]), None);
         assert_eq!(cell(b""), None);
-        assert_eq!((flag(&[0, 0, 0, 1]), flag(&[1, 0, 0, 0])), (Some(true), None));
+        assert_eq!(
+            (flag(&[0, 0, 0, 1]), flag(&[1, 0, 0, 0])),
+            (Some(true), None)
+        );
     }
 
     #[test]
     fn texts_end_in_nul() {
-        assert_eq!(text(b"Raspberry Pi 3 Model B\0"), Some("Raspberry Pi 3 Model B"));
-        assert_eq!(texts(b"raspberrypi,5-model-b\0brcm,bcm2712\0"), ["raspberrypi,5-model-b", "brcm,bcm2712"]);
+        assert_eq!(
+            text(b"Raspberry Pi 3 Model B\0"),
+            Some("Raspberry Pi 3 Model B")
+        );
+        assert_eq!(
+            texts(b"raspberrypi,5-model-b\0brcm,bcm2712\0"),
+            ["raspberrypi,5-model-b", "brcm,bcm2712"]
+        );
         assert_eq!(texts(b"\xff\0ok\0a\nb\0\0"), ["ok"]);
         assert_eq!(text(b""), None);
     }

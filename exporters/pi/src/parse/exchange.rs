@@ -1,8 +1,10 @@
-//! The encoding of an exchange with the child process: several questions, and the answers to the first of them.
+//! The encoding of an exchange with the child process: several questions, and the answers to the
+//! first of them.
 //!
-//! A question is one byte, its index in the list ([`Question::to_byte`]). An answer is its length (u32, little endian) and
-//! its bytes ([`Answer::encode`]). The answers have the order of the questions. If the firmware is slow there are fewer
-//! answers, but at least one. The rest is asked in another exchange, so that other polls can ask in between.
+//! A question is one byte, its index in the list ([`Question::to_byte`]). An answer is its length
+//! (u32, little endian) and its bytes ([`Answer::encode`]). The answers have the order of the
+//! questions. If the firmware is slow there are fewer answers, but at least one. The rest is asked
+//! in another exchange, so that other polls can ask in between.
 
 use std::time::Duration;
 
@@ -10,8 +12,9 @@ use super::answer::{Answer, InvalidAnswer};
 use super::message::MAX_BYTES;
 use super::question::{ALL, Question};
 
-/// The child asks no further question of an exchange after this time. A healthy firmware answers all questions faster, and
-/// it is much less than the interval of the sampler, which has to wait for the exchange.
+/// The child asks no further question of an exchange after this time. A healthy firmware answers
+/// all questions faster, and it is much less than the interval of the sampler, which has to wait
+/// for the exchange.
 pub const MAX_EXCHANGE_TIME: Duration = Duration::from_millis(50);
 
 /// The maximum number of questions in an exchange: each question once.
@@ -23,7 +26,10 @@ pub const MAX_ANSWER_BYTES: usize = ALL.len() * (MAX_BYTES + 64);
 /// Encodes questions; nothing if one of them is not in the list.
 #[must_use]
 pub fn encode_questions(questions: &[Question]) -> Option<Vec<u8>> {
-    questions.iter().map(|question| question.to_byte()).collect()
+    questions
+        .iter()
+        .map(|question| question.to_byte())
+        .collect()
 }
 
 /// Appends an encoded answer.
@@ -48,7 +54,11 @@ pub fn decode_answers(mut encoded: &[u8], most: usize) -> Result<Vec<Answer>, In
         encoded = rest;
     }
     let is_whole = encoded.is_empty() && (1..=most).contains(&answers.len());
-    if is_whole { Ok(answers) } else { Err(InvalidAnswer) }
+    if is_whole {
+        Ok(answers)
+    } else {
+        Err(InvalidAnswer)
+    }
 }
 
 #[cfg(test)]
@@ -60,13 +70,16 @@ mod tests {
 
     fn encoded(answers: &[Answer]) -> Vec<u8> {
         let mut encoded = Vec::new();
-        answers.iter().for_each(|answer| push_answer(answer, &mut encoded));
+        answers
+            .iter()
+            .for_each(|answer| push_answer(answer, &mut encoded));
         encoded
     }
 
     fn outcome() -> impl Strategy<Value = Outcome> {
         prop_oneof![
-            proptest::collection::vec(prop_oneof![Just(0_u8), any::<u8>()], 0..MAX_BYTES).prop_map(Outcome::Message),
+            proptest::collection::vec(prop_oneof![Just(0_u8), any::<u8>()], 0..MAX_BYTES)
+                .prop_map(Outcome::Message),
             any::<i32>().prop_map(Outcome::OpenFailed),
             any::<i32>().prop_map(Outcome::CallFailed),
             "[ -~]{0,60}".prop_map(Outcome::NotAsked),
@@ -81,11 +94,24 @@ mod tests {
 
     #[test]
     fn no_answers_and_too_many_answers_are_rejected() {
-        let one = Answer { device: Device::Vcio, outcome: Outcome::CallFailed(22) };
+        let one = Answer {
+            device: Device::Vcio,
+            outcome: Outcome::CallFailed(22),
+        };
         let two = encoded(&[one.clone(), one.clone()]);
         assert_eq!(decode_answers(&two, 2), Ok(vec![one.clone(), one.clone()]));
-        assert_eq!(decode_answers(&two, 3), Ok(vec![one.clone(), one]), "fewer answers than questions are valid");
-        for (bytes, most) in [(&two[..], 1), (&[], 3), (&two[..3], 2), (&two[..two.len() - 1], 2), (&[0; 4], 1)] {
+        assert_eq!(
+            decode_answers(&two, 3),
+            Ok(vec![one.clone(), one]),
+            "fewer answers than questions are valid"
+        );
+        for (bytes, most) in [
+            (&two[..], 1),
+            (&[], 3),
+            (&two[..3], 2),
+            (&two[..two.len() - 1], 2),
+            (&[0; 4], 1),
+        ] {
             assert_eq!(decode_answers(bytes, most), Err(InvalidAnswer), "{bytes:?}");
         }
     }

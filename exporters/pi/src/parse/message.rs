@@ -1,16 +1,18 @@
 //! The property message: a request to the firmware, which writes its response into the same bytes.
 //!
-//! Little-endian words of 32 bits (the kernel's `raspberrypi-firmware.h`, the mailbox property interface): total size,
-//! status (0 in a request, 0x80000000 success, 0x80000001 error), then tags, then 0. A tag: number, size of its value, 0 (in a
-//! response 0x80000000 and the size of the response), value. If a tag is unknown, some versions of the firmware leave it
-//! unanswered (bit 31 stays 0) and others fail the message; both are handled.
+//! Little-endian words of 32 bits (the kernel's `raspberrypi-firmware.h`, the mailbox property
+//! interface): total size, status (0 in a request, 0x80000000 success, 0x80000001 error), then
+//! tags, then 0. A tag: number, size of its value, 0 (in a response 0x80000000 and the size of the
+//! response), value. If a tag is unknown, some versions of the firmware leave it unanswered (bit 31
+//! stays 0) and others fail the message; both are handled.
 
 use super::ParseError;
 use super::question::{Question, Tag};
 
 /// The tag that carries a text command.
 const TEXT: u32 = 0x0003_0080;
-/// The size of its value. The readings of the power chip have 910 bytes, and other tools found 1 KiB too small.
+/// The size of its value. The readings of the power chip have 910 bytes, and other tools found
+/// 1 KiB too small.
 const TEXT_BYTES: usize = 4096;
 /// The bytes before the first tag, and the bytes of a tag before its value.
 const HEADER: usize = 8;
@@ -19,8 +21,8 @@ const SUCCESS: u32 = 0x8000_0000;
 const FAILED: u32 = 0x8000_0001;
 const IS_RESPONSE: u32 = 0x8000_0000;
 
-/// An empty value to copy. Optimized for size, the compiler would fill a vector byte by byte, which was most of the child's
-/// CPU time.
+/// An empty value to copy. Optimized for size, the compiler would fill a vector byte by byte, which
+/// was most of the child's CPU time.
 const ZEROS: [u8; TEXT_BYTES] = [0; TEXT_BYTES];
 
 /// The size of the largest message.
@@ -48,7 +50,9 @@ pub fn request_reusing(mut message: Vec<u8>, question: Question) -> Vec<u8> {
         Question::Tag(tag) => {
             let (id, words) = tag.request();
             header(&mut message, id, words.len() * 4);
-            words.iter().for_each(|word| message.extend(word.to_le_bytes()));
+            words
+                .iter()
+                .for_each(|word| message.extend(word.to_le_bytes()));
         }
     }
     message.extend([0; 4]);
@@ -69,16 +73,25 @@ fn header(message: &mut Vec<u8>, id: u32, bytes: usize) {
 pub fn without_trailing_zeros(message: &[u8]) -> &[u8] {
     // In steps of sixteen bytes, because every text message has 4 KiB.
     let (_, chunks) = message.as_rchunks::<16>();
-    let zeros = 16 * chunks.iter().rev().take_while(|chunk| **chunk == [0; 16]).count();
+    let zeros = 16
+        * chunks
+            .iter()
+            .rev()
+            .take_while(|chunk| **chunk == [0; 16])
+            .count();
     let rest = &message[..message.len() - zeros];
-    let end = rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1);
+    let end = rest
+        .iter()
+        .rposition(|byte| *byte != 0)
+        .map_or(0, |last| last + 1);
     &rest[..end]
 }
 
 /// The text of the response to a command.
 ///
 /// # Errors
-/// `unsupported` if the tag was not answered; `refused` if the status or the text is an error; `malformed`.
+/// `unsupported` if the tag was not answered; `refused` if the status or the text is an error;
+/// `malformed`.
 pub fn text(message: &[u8]) -> Result<&[u8], ParseError> {
     let value = value(message, TEXT)?;
     let code = word(value, 0).ok_or_else(|| ParseError::malformed(value))?;
@@ -86,7 +99,10 @@ pub fn text(message: &[u8]) -> Result<&[u8], ParseError> {
         return Err(ParseError::Refused(format!("error {code:#x}")));
     }
     let text = value.get(4..).unwrap_or_default();
-    let end = text.iter().position(|byte| *byte == 0).unwrap_or(text.len());
+    let end = text
+        .iter()
+        .position(|byte| *byte == 0)
+        .unwrap_or(text.len());
     Ok(text[..end].trim_ascii())
 }
 
@@ -121,14 +137,21 @@ fn value(message: &[u8], id: u32) -> Result<&[u8], ParseError> {
     if answered & IS_RESPONSE == 0 {
         return Err(ParseError::Unknown);
     }
-    let room = word(message, HEADER + 4).ok_or_else(malformed)?.min(answered & !IS_RESPONSE);
-    let end =
-        usize::try_from(room).ok().and_then(|room| room.checked_add(HEADER + TAG_HEADER)).ok_or_else(malformed)?;
+    let room = word(message, HEADER + 4)
+        .ok_or_else(malformed)?
+        .min(answered & !IS_RESPONSE);
+    let end = usize::try_from(room)
+        .ok()
+        .and_then(|room| room.checked_add(HEADER + TAG_HEADER))
+        .ok_or_else(malformed)?;
     message.get(HEADER + TAG_HEADER..end).ok_or_else(malformed)
 }
 
 fn word(bytes: &[u8], at: usize) -> Option<u32> {
-    bytes.get(at..)?.first_chunk().map(|word| u32::from_le_bytes(*word))
+    bytes
+        .get(at..)?
+        .first_chunk()
+        .map(|word| u32::from_le_bytes(*word))
 }
 
 /// The size of a message as a word, which is always large enough.
@@ -138,7 +161,9 @@ fn length(bytes: usize) -> u32 {
 
 /// Builds responses of the firmware for recordings and tests.
 pub mod response {
-    use super::{HEADER, IS_RESPONSE, SUCCESS, TAG_HEADER, TEXT_BYTES, length, request, request_reusing};
+    use super::{
+        HEADER, IS_RESPONSE, SUCCESS, TAG_HEADER, TEXT_BYTES, length, request, request_reusing,
+    };
     use crate::parse::question::Question;
 
     /// The response with a text, which is cut if it is too long.
@@ -153,11 +178,18 @@ pub mod response {
         let text = &text[..text.len().min(TEXT_BYTES - 5)];
         let mut message = request_reusing(message, question);
         put(&mut message, 4, SUCCESS);
-        put(&mut message, HEADER + 8, IS_RESPONSE | length(4 + text.len() + 1));
+        put(
+            &mut message,
+            HEADER + 8,
+            IS_RESPONSE | length(4 + text.len() + 1),
+        );
         put(&mut message, HEADER + TAG_HEADER, 0);
         let value = &mut message[HEADER + TAG_HEADER + 4..HEADER + TAG_HEADER + TEXT_BYTES];
         // Remove the command, which is in the same place.
-        let asked = value.iter().position(|byte| *byte == 0).unwrap_or(value.len());
+        let asked = value
+            .iter()
+            .position(|byte| *byte == 0)
+            .unwrap_or(value.len());
         value[..asked].fill(0);
         value[..text.len()].copy_from_slice(text);
         message
@@ -168,7 +200,11 @@ pub mod response {
     pub fn words(question: Question, words: &[u32]) -> Vec<u8> {
         let mut message = request(question);
         put(&mut message, 4, SUCCESS);
-        put(&mut message, HEADER + 8, IS_RESPONSE | length(words.len() * 4));
+        put(
+            &mut message,
+            HEADER + 8,
+            IS_RESPONSE | length(words.len() * 4),
+        );
         for (place, word) in words.iter().enumerate() {
             put(&mut message, HEADER + TAG_HEADER + place * 4, *word);
         }

@@ -3,8 +3,10 @@
 //! - [`question`]: the list of all questions to the firmware. Nothing else can be encoded.
 //! - [`message`]: the property message that carries a question to the firmware and its answer back.
 //! - [`text`], [`pmic`], [`throttle`]: the firmware's text answers and throttle bits.
-//! - [`reading`]: the firmware's values that are read slowly, each by a text command or a property tag.
-//! - [`exchange`], [`answer`]: the encoding of questions and answers between the exporter and its child process.
+//! - [`reading`]: the firmware's values that are read slowly, each by a text command or a property
+//!   tag.
+//! - [`exchange`], [`answer`]: the encoding of questions and answers between the exporter and its
+//!   child process.
 //! - [`sysfs`], [`board`]: files of the kernel, the device tree and the model.
 
 use gjallarhorn_service::FailureKind;
@@ -39,7 +41,9 @@ impl ParseError {
     #[must_use]
     pub fn malformed(bytes: &[u8]) -> ParseError {
         const QUOTED: usize = 60;
-        ParseError::Malformed(String::from_utf8_lossy(bytes.get(..QUOTED).unwrap_or(bytes)).into_owned())
+        ParseError::Malformed(
+            String::from_utf8_lossy(bytes.get(..QUOTED).unwrap_or(bytes)).into_owned(),
+        )
     }
 
     /// The value for labels.

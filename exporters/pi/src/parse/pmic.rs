@@ -1,6 +1,6 @@
 //! The readings of the power chip (`pmic_read_adc`, Raspberry Pi 5), one in each line:
-//! `VDD_CORE_A current(7)=6.22421000A` or `EXT5V_V volt(24)=5.09066000V`. Voltage and current of a rail belong together by
-//! its name; the numbers in brackets differ.
+//! `VDD_CORE_A current(7)=6.22421000A` or `EXT5V_V volt(24)=5.09066000V`. Voltage and current of a
+//! rail belong together by its name; the numbers in brackets differ.
 
 use std::collections::BTreeMap;
 
@@ -26,13 +26,18 @@ pub struct Adc {
 }
 
 impl Adc {
-    /// The power of all rails with a voltage and a current, in watts. `None` if there are none, or if a line could not be
-    /// parsed, because the sum would be too small.
+    /// The power of all rails with a voltage and a current, in watts. `None` if there are none, or
+    /// if a line could not be parsed, because the sum would be too small.
     #[must_use]
     pub fn watts(&self) -> Option<f64> {
-        let pairs: Option<Vec<f64>> =
-            self.amperes.iter().map(|(rail, amperes)| Some(self.volts.get(rail)? * amperes)).collect();
-        pairs.filter(|pairs| !pairs.is_empty() && self.problems.is_empty()).map(|pairs| pairs.iter().sum())
+        let pairs: Option<Vec<f64>> = self
+            .amperes
+            .iter()
+            .map(|(rail, amperes)| Some(self.volts.get(rail)? * amperes))
+            .collect();
+        pairs
+            .filter(|pairs| !pairs.is_empty() && self.problems.is_empty())
+            .map(|pairs| pairs.iter().sum())
     }
 }
 
@@ -44,14 +49,24 @@ enum Reading {
 /// Parses all readings.
 ///
 /// # Errors
-/// `unsupported` or `refused` if the firmware answers with an error; `malformed` if no line could be parsed.
+/// `unsupported` or `refused` if the firmware answers with an error; `malformed` if no line could
+/// be parsed.
 pub fn readings(answer: &[u8]) -> Result<Adc, ParseError> {
     let text = without_error(answer)?;
     let mut adc = Adc::default();
-    for line in text.lines().map(str::trim).filter(|line| !line.is_empty()).take(MOST_LINES) {
+    for line in text
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .take(MOST_LINES)
+    {
         let known = match reading(line) {
-            Some((rail, Reading::Volts(volts))) => adc.volts.insert(rail.to_owned(), volts).is_none(),
-            Some((rail, Reading::Amperes(amperes))) => adc.amperes.insert(rail.to_owned(), amperes).is_none(),
+            Some((rail, Reading::Volts(volts))) => {
+                adc.volts.insert(rail.to_owned(), volts).is_none()
+            }
+            Some((rail, Reading::Amperes(amperes))) => {
+                adc.amperes.insert(rail.to_owned(), amperes).is_none()
+            }
             None => false,
         };
         if !known {
@@ -59,7 +74,11 @@ pub fn readings(answer: &[u8]) -> Result<Adc, ParseError> {
         }
     }
     let nothing = adc.volts.is_empty() && adc.amperes.is_empty();
-    if nothing { Err(ParseError::malformed(answer)) } else { Ok(adc) }
+    if nothing {
+        Err(ParseError::malformed(answer))
+    } else {
+        Ok(adc)
+    }
 }
 
 fn reading(line: &str) -> Option<(&str, Reading)> {
@@ -68,11 +87,19 @@ fn reading(line: &str) -> Option<(&str, Reading)> {
     let (kind, number) = kind.split_once('(')?;
     number.parse::<u8>().ok()?;
     let (rail, reading) = match kind {
-        "volt" => (name.strip_suffix("_V")?, Reading::Volts(decimal(value.strip_suffix('V')?)?)),
-        "current" => (name.strip_suffix("_A")?, Reading::Amperes(decimal(value.strip_suffix('A')?)?)),
+        "volt" => (
+            name.strip_suffix("_V")?,
+            Reading::Volts(decimal(value.strip_suffix('V')?)?),
+        ),
+        "current" => (
+            name.strip_suffix("_A")?,
+            Reading::Amperes(decimal(value.strip_suffix('A')?)?),
+        ),
         _ => return None,
     };
-    let letters = rail.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
+    let letters = rail
+        .bytes()
+        .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
     (letters && !rail.is_empty() && rail.len() <= LONGEST_NAME).then_some((rail, reading))
 }
 
@@ -87,8 +114,13 @@ mod tests {
     #[test]
     fn rails_are_paired_by_name() {
         let adc = readings(SOME.as_bytes()).unwrap();
-        assert_eq!((adc.volts[INPUT], adc.amperes["VDD_CORE"]), (5.09066, 6.22421));
-        assert!((adc.watts().unwrap() - (0.093_689_29 * 3.699_776 + 6.22421 * 0.861_733)).abs() < 1e-9);
+        assert_eq!(
+            (adc.volts[INPUT], adc.amperes["VDD_CORE"]),
+            (5.09066, 6.22421)
+        );
+        assert!(
+            (adc.watts().unwrap() - (0.093_689_29 * 3.699_776 + 6.22421 * 0.861_733)).abs() < 1e-9
+        );
         assert_eq!(adc.problems, Vec::<String>::new());
     }
 
@@ -96,7 +128,10 @@ mod tests {
     fn after_an_invalid_line_the_other_readings_are_valid_and_the_sum_is_unknown() {
         let adc = readings(SOME.replace("6.22421000A", "nanA").as_bytes()).unwrap();
         assert_eq!(adc.problems, ["VDD_CORE_A current(7)=nanA"]);
-        assert_eq!((adc.volts.len(), adc.amperes.len(), adc.watts()), (4, 1, None));
+        assert_eq!(
+            (adc.volts.len(), adc.amperes.len(), adc.watts()),
+            (4, 1, None)
+        );
     }
 
     #[test]
@@ -118,14 +153,26 @@ mod tests {
             "EXT5V_V volt(24)=5.0V junk",
             "a\"b_V volt(1)=1V",
         ] {
-            assert!(matches!(readings(text.as_bytes()), Err(ParseError::Malformed(_))), "{text}");
+            assert!(
+                matches!(readings(text.as_bytes()), Err(ParseError::Malformed(_))),
+                "{text}"
+            );
         }
-        assert_eq!(readings(b"error=1 error_msg=\"Command not registered\""), Err(ParseError::Unknown));
+        assert_eq!(
+            readings(b"error=1 error_msg=\"Command not registered\""),
+            Err(ParseError::Unknown)
+        );
     }
 
     #[test]
     fn a_rail_twice_is_a_problem() {
-        assert_eq!(readings(b"A_V volt(1)=1V\nA_V volt(2)=2V").unwrap().problems.len(), 1);
+        assert_eq!(
+            readings(b"A_V volt(1)=1V\nA_V volt(2)=2V")
+                .unwrap()
+                .problems
+                .len(),
+            1
+        );
     }
 
     proptest! {

@@ -1,9 +1,9 @@
 //! The list of all questions to the firmware.
 //!
-//! `/dev/vcio` also accepts tags that write one-time-programmable memory, run code and can hang the firmware (0x00030010).
-//! They cannot be asked here: a question is an entry of [`ALL`], and the child process gets only its index. `get_throttled`
-//! never has an argument, which would clear the since-boot bits. For the same reason the mask in the tag for the throttle bits
-//! is always 0.
+//! `/dev/vcio` also accepts tags that write one-time-programmable memory, run code and can hang the
+//! firmware (0x00030010). They cannot be asked here: a question is an entry of [`ALL`], and the
+//! child process gets only its index. `get_throttled` never has an argument, which would clear the
+//! since-boot bits. For the same reason the mask in the tag for the throttle bits is always 0.
 
 /// A clock whose frequency the firmware can measure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -147,8 +147,8 @@ pub enum Tag {
 }
 
 impl Tag {
-    /// Its number and the words of its value, with space for the response (`raspberrypi-firmware.h`, `vcmailbox` manual
-    /// page).
+    /// Its number and the words of its value, with space for the response
+    /// (`raspberrypi-firmware.h`, `vcmailbox` manual page).
     #[must_use]
     pub fn request(self) -> (u32, Vec<u32>) {
         match self {
@@ -215,7 +215,9 @@ impl Question {
     /// The question for the child process: its index in [`ALL`]. `None` if it is not in the list.
     #[must_use]
     pub fn to_byte(self) -> Option<u8> {
-        ALL.iter().position(|one| *one == self).and_then(|place| u8::try_from(place).ok())
+        ALL.iter()
+            .position(|one| *one == self)
+            .and_then(|place| u8::try_from(place).ok())
     }
 
     /// The question with this index, if there is one.
@@ -224,13 +226,16 @@ impl Question {
         ALL.get(usize::from(place)).copied()
     }
 
-    /// Its name in errors, and the name of its file in a recording: `measure_clock_arm`, `00030047_3`.
+    /// Its name in errors, and the name of its file in a recording: `measure_clock_arm`,
+    /// `00030047_3`.
     #[must_use]
     pub fn name(self) -> String {
         match self {
             Question::Text(command) => command.line().replace(' ', "_"),
             Question::Tag(tag) => match tag.request() {
-                (id, words) if words.len() == 2 && words[0] != 0 => format!("{id:08x}_{}", words[0]),
+                (id, words) if words.len() == 2 && words[0] != 0 => {
+                    format!("{id:08x}_{}", words[0])
+                }
                 (id, _) => format!("{id:08x}"),
             },
         }
@@ -246,7 +251,10 @@ mod tests {
         for one in ALL {
             assert_eq!(Question::from_byte(one.to_byte().unwrap()), Some(one));
         }
-        assert_eq!((Question::from_byte(30), Question::from_byte(255)), (None, None));
+        assert_eq!(
+            (Question::from_byte(30), Question::from_byte(255)),
+            (None, None)
+        );
     }
 
     /// Tags that write have bit 15 set in the kernel's list.
@@ -265,14 +273,28 @@ mod tests {
                 }
             }
         }
-        assert_eq!(Command::GetThrottled.line(), "get_throttled", "an argument would clear the since-boot bits");
-        assert_eq!(Tag::Throttled.request(), (0x0003_0046, vec![0]), "a mask would clear the since-boot bits");
+        assert_eq!(
+            Command::GetThrottled.line(),
+            "get_throttled",
+            "an argument would clear the since-boot bits"
+        );
+        assert_eq!(
+            Tag::Throttled.request(),
+            (0x0003_0046, vec![0]),
+            "a mask would clear the since-boot bits"
+        );
     }
 
     #[test]
     fn names_are_the_file_names_of_a_recording() {
-        assert_eq!(Question::Text(Command::MeasureClock(Clock::Arm)).name(), "measure_clock_arm");
-        assert_eq!(Question::Tag(Tag::ClockMeasured(Clock::Arm)).name(), "00030047_3");
+        assert_eq!(
+            Question::Text(Command::MeasureClock(Clock::Arm)).name(),
+            "measure_clock_arm"
+        );
+        assert_eq!(
+            Question::Tag(Tag::ClockMeasured(Clock::Arm)).name(),
+            "00030047_3"
+        );
         assert_eq!(Question::Tag(Tag::FirmwareBuild).name(), "00000001");
         assert_eq!(Question::Tag(Tag::Temperature).name(), "00030006");
         let names: std::collections::BTreeSet<_> = ALL.iter().map(|one| one.name()).collect();

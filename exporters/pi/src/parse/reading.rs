@@ -1,5 +1,5 @@
-//! The firmware's values that are read slowly. Each can be read by a text command, and most also by a property tag if text
-//! commands are not available.
+//! The firmware's values that are read slowly. Each can be read by a text command, and most also by
+//! a property tag if text commands are not available.
 
 use super::question::{Clock, Command, Rail, Tag};
 use super::{ParseError, text};
@@ -51,8 +51,8 @@ impl Reading {
     /// Parses the answer to the command.
     ///
     /// # Errors
-    /// `malformed` if the format is unexpected; `unsupported` for an impossible hard limit. Some versions of the firmware
-    /// answer 0 if it is not configured; then only the tag has the value.
+    /// `malformed` if the format is unexpected; `unsupported` for an impossible hard limit. Some
+    /// versions of the firmware answer 0 if it is not configured; then only the tag has the value.
     pub fn parse_text(self, answer: &[u8]) -> Result<f64, ParseError> {
         let setting = |name| text::setting(answer, name);
         match self {
@@ -75,7 +75,9 @@ impl Reading {
         match self {
             Reading::Frequency(_) | Reading::ArmMax => f64::from(number),
             Reading::Volts(_) => f64::from(number) / 1e6,
-            Reading::Celsius | Reading::HardLimit | Reading::SoftLimit => f64::from(number) / 1000.0,
+            Reading::Celsius | Reading::HardLimit | Reading::SoftLimit => {
+                f64::from(number) / 1000.0
+            }
         }
     }
 }
@@ -87,7 +89,12 @@ mod tests {
     #[test]
     fn command_and_tag_give_the_same_value() {
         for (reading, text, number, value) in [
-            (Reading::Frequency(Clock::Arm), "frequency(0)=2400003072", 2_400_003_072, 2_400_003_072.0),
+            (
+                Reading::Frequency(Clock::Arm),
+                "frequency(0)=2400003072",
+                2_400_003_072,
+                2_400_003_072.0,
+            ),
             (Reading::Volts(Rail::Core), "volt=0.8600V", 860_000, 0.86),
             (Reading::Celsius, "temp=48.2'C", 48_200, 48.2),
             (Reading::ArmMax, "arm_freq=1800", 1_800_000_000, 1.8e9),
@@ -95,7 +102,10 @@ mod tests {
             (Reading::SoftLimit, "temp_soft_limit=60", 60_000, 60.0),
         ] {
             assert_eq!(
-                (reading.parse_text(text.as_bytes()), reading.convert_tag(number)),
+                (
+                    reading.parse_text(text.as_bytes()),
+                    reading.convert_tag(number)
+                ),
                 (Ok(value), value),
                 "{reading:?}"
             );
@@ -110,6 +120,9 @@ mod tests {
                 Err(ParseError::Unknown)
             );
         }
-        assert!(matches!(Reading::HardLimit.parse_text(b"temp_limit=-85"), Err(ParseError::Malformed(_))));
+        assert!(matches!(
+            Reading::HardLimit.parse_text(b"temp_limit=-85"),
+            Err(ParseError::Malformed(_))
+        ));
     }
 }

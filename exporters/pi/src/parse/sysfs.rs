@@ -2,7 +2,8 @@
 
 use super::ParseError;
 
-/// A sensor without a value reports an impossible temperature: an NVMe disk 65261.85 °C, and −273.15 °C as its lower limit.
+/// A sensor without a value reports an impossible temperature: an NVMe disk 65261.85 °C, and
+/// −273.15 °C as its lower limit.
 const HOTTEST: f64 = 200.0;
 const COLDEST: f64 = -40.0;
 /// The highest plausible voltage on a board, in µV.
@@ -13,10 +14,14 @@ const HIGHEST_MICROVOLTS: i64 = 30_000_000;
 /// # Errors
 /// `malformed` for anything else.
 pub fn integer(content: &[u8]) -> Result<i64, ParseError> {
-    let text = std::str::from_utf8(content.trim_ascii()).map_err(|_| ParseError::malformed(content))?;
+    let text =
+        std::str::from_utf8(content.trim_ascii()).map_err(|_| ParseError::malformed(content))?;
     let digits = text.strip_prefix('-').unwrap_or(text);
     let plain = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    plain.then(|| text.parse().ok()).flatten().ok_or_else(|| ParseError::malformed(content))
+    plain
+        .then(|| text.parse().ok())
+        .flatten()
+        .ok_or_else(|| ParseError::malformed(content))
 }
 
 /// A number that cannot be negative.
@@ -69,7 +74,10 @@ pub fn microvolts(content: &[u8]) -> Result<f64, ParseError> {
     let value = integer(content)?;
     #[expect(clippy::cast_precision_loss, reason = "below 30 million")]
     let volts = value as f64 / 1e6;
-    (0..=HIGHEST_MICROVOLTS).contains(&value).then_some(volts).ok_or_else(|| ParseError::malformed(content))
+    (0..=HIGHEST_MICROVOLTS)
+        .contains(&value)
+        .then_some(volts)
+        .ok_or_else(|| ParseError::malformed(content))
 }
 
 /// A frequency in Hz from kHz.
@@ -77,14 +85,25 @@ pub fn microvolts(content: &[u8]) -> Result<f64, ParseError> {
 /// # Errors
 /// As [`integer`].
 pub fn kilohertz(content: &[u8]) -> Result<u64, ParseError> {
-    natural(content)?.checked_mul(1000).ok_or_else(|| ParseError::malformed(content))
+    natural(content)?
+        .checked_mul(1000)
+        .ok_or_else(|| ParseError::malformed(content))
 }
 
-/// A label value from the name of a sensor: lower case, with underscores (`Sensor 1` becomes `sensor_1`).
+/// A label value from the name of a sensor: lower case, with underscores (`Sensor 1` becomes
+/// `sensor_1`).
 #[must_use]
 pub fn label(name: &str) -> String {
     let letters = name.trim().chars().take(40);
-    letters.map(|letter| if letter.is_ascii_alphanumeric() { letter.to_ascii_lowercase() } else { '_' }).collect()
+    letters
+        .map(|letter| {
+            if letter.is_ascii_alphanumeric() {
+                letter.to_ascii_lowercase()
+            } else {
+                '_'
+            }
+        })
+        .collect()
 }
 
 #[expect(
@@ -103,8 +122,22 @@ mod tests {
 
     #[test]
     fn numbers_are_read_strictly() {
-        assert_eq!((integer(b"25178\n"), integer(b"-538"), natural(b"0")), (Ok(25178), Ok(-538), Ok(0)));
-        for text in ["", "\n", "-", "+5", "0x10", "1.5", "5 6", "<unsupported>", "99999999999999999999", "٣"] {
+        assert_eq!(
+            (integer(b"25178\n"), integer(b"-538"), natural(b"0")),
+            (Ok(25178), Ok(-538), Ok(0))
+        );
+        for text in [
+            "",
+            "\n",
+            "-",
+            "+5",
+            "0x10",
+            "1.5",
+            "5 6",
+            "<unsupported>",
+            "99999999999999999999",
+            "٣",
+        ] {
             assert!(integer(text.as_bytes()).is_err(), "{text}");
         }
         assert!(natural(b"-1").is_err() && kilohertz(b"9999999999999999999").is_err());
@@ -134,7 +167,10 @@ mod tests {
 
     #[test]
     fn the_battery_voltage_is_in_microvolts() {
-        assert_eq!((microvolts(b"3070082"), microvolts(b"0")), (Ok(3.070_082), Ok(0.0)));
+        assert_eq!(
+            (microvolts(b"3070082"), microvolts(b"0")),
+            (Ok(3.070_082), Ok(0.0))
+        );
         assert!(microvolts(b"-5").is_err() && microvolts(b"3070082000").is_err());
     }
 

@@ -1,7 +1,8 @@
 //! Parses the answers to text commands, which `vcgencmd` prints.
 //!
-//! An error is a text with a success status (`error=1 error_msg="Command not registered"`), and a value can be `nan`.
-//! Everything that does not have exactly the documented format is rejected: no sign, no exponent, nothing after the unit.
+//! An error is a text with a success status (`error=1 error_msg="Command not registered"`), and a
+//! value can be `nan`. Everything that does not have exactly the documented format is rejected: no
+//! sign, no exponent, nothing after the unit.
 
 use super::ParseError;
 use super::throttle::Bits;
@@ -9,10 +10,13 @@ use super::throttle::Bits;
 /// The throttle bits: `throttled=0x50005`.
 ///
 /// # Errors
-/// `unsupported` or `refused` if the firmware answers with an error; `malformed` for an unexpected format.
+/// `unsupported` or `refused` if the firmware answers with an error; `malformed` for an unexpected
+/// format.
 pub fn throttled(answer: &[u8]) -> Result<Bits, ParseError> {
     let text = without_error(answer)?;
-    let digits = text.strip_prefix("throttled=0x").filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
+    let digits = text
+        .strip_prefix("throttled=0x")
+        .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()));
     let bits = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok());
     bits.map(Bits).ok_or_else(|| ParseError::malformed(answer))
 }
@@ -22,7 +26,9 @@ pub fn throttled(answer: &[u8]) -> Result<Bits, ParseError> {
 /// # Errors
 /// As [`throttled`].
 pub fn temperature(answer: &[u8]) -> Result<f64, ParseError> {
-    measured(answer, |text| text.strip_prefix("temp=")?.strip_suffix("'C"))
+    measured(answer, |text| {
+        text.strip_prefix("temp=")?.strip_suffix("'C")
+    })
 }
 
 /// A frequency in Hz: `frequency(48)=600117184`. The number in brackets differs between models.
@@ -31,9 +37,15 @@ pub fn temperature(answer: &[u8]) -> Result<f64, ParseError> {
 /// As [`throttled`].
 pub fn frequency(answer: &[u8]) -> Result<u64, ParseError> {
     let text = without_error(answer)?;
-    let digits = text.strip_prefix("frequency(").and_then(|rest| rest.split_once(")="));
-    let digits = digits.filter(|(number, hertz)| is_digits(number) && is_digits(hertz)).map(|(_, hertz)| hertz);
-    digits.and_then(|digits| digits.parse().ok()).ok_or_else(|| ParseError::malformed(answer))
+    let digits = text
+        .strip_prefix("frequency(")
+        .and_then(|rest| rest.split_once(")="));
+    let digits = digits
+        .filter(|(number, hertz)| is_digits(number) && is_digits(hertz))
+        .map(|(_, hertz)| hertz);
+    digits
+        .and_then(|digits| digits.parse().ok())
+        .ok_or_else(|| ParseError::malformed(answer))
 }
 
 /// A voltage in V: `volt=0.8600V`.
@@ -50,16 +62,23 @@ pub fn volts(answer: &[u8]) -> Result<f64, ParseError> {
 /// As [`throttled`].
 pub fn setting(answer: &[u8], name: &str) -> Result<u64, ParseError> {
     let text = without_error(answer)?;
-    let digits = text.strip_prefix(name).and_then(|rest| rest.strip_prefix('=')).filter(|digits| is_digits(digits));
-    digits.and_then(|digits| digits.parse().ok()).ok_or_else(|| ParseError::malformed(answer))
+    let digits = text
+        .strip_prefix(name)
+        .and_then(|rest| rest.strip_prefix('='))
+        .filter(|digits| is_digits(digits));
+    digits
+        .and_then(|digits| digits.parse().ok())
+        .ok_or_else(|| ParseError::malformed(answer))
 }
 
 /// The text of an answer, unless it is an error.
 ///
 /// # Errors
-/// `unsupported` for a command that is not registered, `refused` for any other error, `malformed` if it is not UTF-8.
+/// `unsupported` for a command that is not registered, `refused` for any other error, `malformed`
+/// if it is not UTF-8.
 pub fn without_error(answer: &[u8]) -> Result<&str, ParseError> {
-    let text = std::str::from_utf8(answer.trim_ascii()).map_err(|_| ParseError::malformed(answer))?;
+    let text =
+        std::str::from_utf8(answer.trim_ascii()).map_err(|_| ParseError::malformed(answer))?;
     match text.strip_prefix("error=") {
         None => Ok(text),
         Some(error) if error.contains("not registered") => Err(ParseError::Unknown),
@@ -68,13 +87,17 @@ pub fn without_error(answer: &[u8]) -> Result<&str, ParseError> {
 }
 
 fn measured(answer: &[u8], bare: impl Fn(&str) -> Option<&str>) -> Result<f64, ParseError> {
-    bare(without_error(answer)?).and_then(decimal).ok_or_else(|| ParseError::malformed(answer))
+    bare(without_error(answer)?)
+        .and_then(decimal)
+        .ok_or_else(|| ParseError::malformed(answer))
 }
 
 /// Parses digits, optionally followed by a point and more digits.
 pub(super) fn decimal(text: &str) -> Option<f64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
-    (is_digits(whole) && is_digits(fraction) && text.len() <= 32).then(|| text.parse().ok()).flatten()
+    (is_digits(whole) && is_digits(fraction) && text.len() <= 32)
+        .then(|| text.parse().ok())
+        .flatten()
 }
 
 fn is_digits(text: &str) -> bool {
@@ -102,7 +125,10 @@ mod tests {
         let error = b"error=1 error_msg=\"Command not registered\"";
         assert_eq!(throttled(error), Err(ParseError::Unknown));
         assert_eq!(volts(error), Err(ParseError::Unknown));
-        assert!(matches!(setting(b"error=2 error_msg=\"Invalid arguments\"", "arm_freq"), Err(ParseError::Refused(_))));
+        assert!(matches!(
+            setting(b"error=2 error_msg=\"Invalid arguments\"", "arm_freq"),
+            Err(ParseError::Refused(_))
+        ));
     }
 
     #[test]
@@ -135,7 +161,11 @@ mod tests {
             "throttled=0x5 ",
         ] {
             // The firmware can append a space.
-            assert_eq!(malformed(throttled(text.as_bytes()).err()), text != "throttled=0x5 ", "{text}");
+            assert_eq!(
+                malformed(throttled(text.as_bytes()).err()),
+                text != "throttled=0x5 ",
+                "{text}"
+            );
         }
         for text in [
             "frequency=1",

@@ -1,5 +1,5 @@
-//! The firmware's throttle bits (`vcgencmd` manual page, `get_throttled`): bits 0 to 3 are active now, bits 16 to 19 have been
-//! active since boot.
+//! The firmware's throttle bits (`vcgencmd` manual page, `get_throttled`): bits 0 to 3 are active
+//! now, bits 16 to 19 have been active since boot.
 
 /// One of the four conditions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -10,18 +10,27 @@ pub enum Condition {
     FrequencyCapped,
     /// Turbo mode is off because of temperature or under-voltage.
     Throttled,
-    /// The temperature is above the soft limit: by design from 60 °C on a 3B+ or 3A+, and from 80 °C on a Pi 4 or 5.
+    /// The temperature is above the soft limit: by design from 60 °C on a 3B+ or 3A+, and from
+    /// 80 °C on a Pi 4 or 5.
     SoftTemperatureLimit,
 }
 
 impl Condition {
     /// Every condition, in the order of its bits.
-    pub const ALL: [Condition; 4] =
-        [Condition::UnderVoltage, Condition::FrequencyCapped, Condition::Throttled, Condition::SoftTemperatureLimit];
+    pub const ALL: [Condition; 4] = [
+        Condition::UnderVoltage,
+        Condition::FrequencyCapped,
+        Condition::Throttled,
+        Condition::SoftTemperatureLimit,
+    ];
 
     /// All values of [`Condition::word`].
-    pub const WORDS: &'static [&'static str] =
-        &["under_voltage", "frequency_capped", "throttled", "soft_temperature_limit"];
+    pub const WORDS: &'static [&'static str] = &[
+        "under_voltage",
+        "frequency_capped",
+        "throttled",
+        "soft_temperature_limit",
+    ];
 
     /// The label value.
     #[must_use]
@@ -41,7 +50,8 @@ impl Bits {
         self.0 >> (condition as u32) & 1 == 1
     }
 
-    /// Whether it has been active since boot. Read through a property tag: since the bit was last cleared.
+    /// Whether it has been active since boot. Read through a property tag: since the bit was last
+    /// cleared.
     #[must_use]
     pub fn since(self, condition: Condition) -> bool {
         self.0 >> (condition as u32 + 16) & 1 == 1
@@ -55,14 +65,25 @@ mod tests {
     #[test]
     fn real_bits_are_parsed() {
         let now = |bits| {
-            Condition::ALL.into_iter().filter(|one| Bits(bits).now(*one)).map(Condition::word).collect::<Vec<_>>()
+            Condition::ALL
+                .into_iter()
+                .filter(|one| Bits(bits).now(*one))
+                .map(Condition::word)
+                .collect::<Vec<_>>()
         };
         let since = |bits| {
-            Condition::ALL.into_iter().filter(|one| Bits(bits).since(*one)).map(Condition::word).collect::<Vec<_>>()
+            Condition::ALL
+                .into_iter()
+                .filter(|one| Bits(bits).since(*one))
+                .map(Condition::word)
+                .collect::<Vec<_>>()
         };
         assert_eq!(now(0x5_0005), ["under_voltage", "throttled"]);
         assert_eq!(since(0x5_0005), ["under_voltage", "throttled"]);
         assert_eq!(now(0x2_0002), ["frequency_capped"]);
-        assert_eq!((now(0x5_0000), since(0x8_0000)), (vec![], vec!["soft_temperature_limit"]));
+        assert_eq!(
+            (now(0x5_0000), since(0x8_0000)),
+            (vec![], vec!["soft_temperature_limit"])
+        );
     }
 }

@@ -15,11 +15,17 @@ use crate::parse::{ParseError, board, sysfs};
 use crate::role::{FAN, Pi};
 use crate::source::machine::{Machine, optional, value};
 
-/// The drivers of fans: of the Raspberry Pi 5 and of PoE HATs, of a fan on a GPIO pin, of older PoE HATs, and of the IO board of
-/// the Compute Module 4.
+/// The drivers of fans: of the Raspberry Pi 5 and of PoE HATs, of a fan on a GPIO pin, of older PoE
+/// HATs, and of the IO board of the Compute Module 4.
 const FANS: [&str; 4] = ["pwmfan", "gpio_fan", "rpipoefan", "emc2305"];
 /// The types of cooling devices that are fans.
-const COOLERS: [&str; 5] = ["pwm-fan", "gpio-fan", "pwm-gpio-fan", "rpi-poe-fan", "emc2305_fan"];
+const COOLERS: [&str; 5] = [
+    "pwm-fan",
+    "gpio-fan",
+    "pwm-gpio-fan",
+    "rpi-poe-fan",
+    "emc2305_fan",
+];
 /// The maximum number of trip points, more than any zone has.
 const MAX_TRIPS: u8 = 16;
 /// The PWM value of a fan at full speed.
@@ -42,29 +48,56 @@ struct Trips {
 
 impl Cooling {
     pub(crate) fn new(pi: Arc<Pi>) -> Cooling {
-        Cooling { pi, detectors: BTreeMap::new() }
+        Cooling {
+            pi,
+            detectors: BTreeMap::new(),
+        }
     }
 
     pub(crate) fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
         self.pi.check_board()?;
         let (machine, mut summary) = (&self.pi.machine, ReadSummary::default());
         let zone = summary.add(machine.cpu_zone());
-        let celsius = zone.as_ref().and_then(|zone| summary.add(value(&zone.join("temp"), sysfs::celsius))).flatten();
-        let trips = zone.map(|zone| trips(&zone, &mut summary)).unwrap_or_default();
+        let celsius = zone
+            .as_ref()
+            .and_then(|zone| summary.add(value(&zone.join("temp"), sysfs::celsius)))
+            .flatten();
+        let trips = zone
+            .map(|zone| trips(&zone, &mut summary))
+            .unwrap_or_default();
         let mut fans = fans(machine, &mut summary);
         let coolers = coolers(machine, &mut summary);
         let expected = coolers.as_ref().map(|coolers| expected(machine, coolers));
-        self.detectors.retain(|name, _| fans.iter().any(|fan| fan.name == *name));
+        self.detectors
+            .retain(|name, _| fans.iter().any(|fan| fan.name == *name));
         for fan in &mut fans {
-            let reading = FanReading { rpm: fan.rpm, duty: fan.duty, celsius, threshold: trips.threshold };
-            fan.stalled = self.detectors.entry(fan.name.clone()).or_default().add(reading, now);
+            let reading = FanReading {
+                rpm: fan.rpm,
+                duty: fan.duty,
+                celsius,
+                threshold: trips.threshold,
+            };
+            fan.stalled = self
+                .detectors
+                .entry(fan.name.clone())
+                .or_default()
+                .add(reading, now);
         }
         let has_fan = !fans.is_empty();
         let coolers = coolers.unwrap_or_default();
-        let samples = observe::cooling(&observe::Cooling { fans, coolers, expected, critical: trips.critical });
+        let samples = observe::cooling(&observe::Cooling {
+            fans,
+            coolers,
+            expected,
+            critical: trips.critical,
+        });
         self.pi.results.put(FAN, "", now, samples);
         summary.result()?;
-        if has_fan { Ok(()) } else { Err(Failure::new(FailureKind::Absent, "find", "a fan")) }
+        if has_fan {
+            Ok(())
+        } else {
+            Err(Failure::new(FailureKind::Absent, "find", "a fan"))
+        }
     }
 }
 
@@ -75,7 +108,12 @@ fn fans(machine: &Machine, summary: &mut ReadSummary) -> Vec<Fan> {
         let name = numbered(&chip.name, fans.iter().map(|fan| &fan.name[..]));
         let rpm = summary.add_optional(optional(&chip.folder.join("fan1_input"), sysfs::natural));
         let duty = summary.add_optional(optional(&chip.folder.join("pwm1"), duty));
-        fans.push(Fan { name, rpm: rpm.filter(|_| chip.name != "gpio_fan"), duty, stalled: None });
+        fans.push(Fan {
+            name,
+            rpm: rpm.filter(|_| chip.name != "gpio_fan"),
+            duty,
+            stalled: None,
+        });
     }
     fans
 }
@@ -101,34 +139,56 @@ fn coolers(machine: &Machine, summary: &mut ReadSummary) -> Option<Vec<Cooler>> 
 
 /// A unique name: the second device of the same name is `name_2`.
 fn numbered<'a>(name: &str, others: impl Iterator<Item = &'a str>) -> String {
-    let is_number = |rest: &str| rest.strip_prefix('_').is_some_and(|number| number.parse::<usize>().is_ok());
-    let same =
-        others.filter_map(|other| other.strip_prefix(name)).filter(|rest| rest.is_empty() || is_number(rest)).count();
-    if same == 0 { name.to_owned() } else { format!("{name}_{}", same + 1) }
+    let is_number = |rest: &str| {
+        rest.strip_prefix('_')
+            .is_some_and(|number| number.parse::<usize>().is_ok())
+    };
+    let same = others
+        .filter_map(|other| other.strip_prefix(name))
+        .filter(|rest| rest.is_empty() || is_number(rest))
+        .count();
+    if same == 0 {
+        name.to_owned()
+    } else {
+        format!("{name}_{}", same + 1)
+    }
 }
 
-/// Whether a fan is set up: there is a cooling device for it, or the bootloader enabled its node in the device tree.
+/// Whether a fan is set up: there is a cooling device for it, or the bootloader enabled its node in
+/// the device tree.
 fn expected(machine: &Machine, coolers: &[Cooler]) -> bool {
-    let is_driven = coolers.iter().any(|cooler| COOLERS.iter().any(|fan| cooler.name.starts_with(fan)));
+    let is_driven = coolers
+        .iter()
+        .any(|cooler| COOLERS.iter().any(|fan| cooler.name.starts_with(fan)));
     // On a Raspberry Pi 5 the node always exists. The bootloader enables it if the fan turned.
     let has_node = machine.property("cooling_fan/compatible").is_ok();
     let status = machine.property("cooling_fan/status").ok();
-    let is_off = status.as_deref().and_then(board::text).is_some_and(|status| status != "okay");
+    let is_off = status
+        .as_deref()
+        .and_then(board::text)
+        .is_some_and(|status| status != "okay");
     is_driven || (has_node && !is_off)
 }
 
-/// Reads the trip points. They are identified by their type, because their numbers differ between kernels.
+/// Reads the trip points. They are identified by their type, because their numbers differ between
+/// kernels.
 fn trips(zone: &Path, summary: &mut ReadSummary) -> Trips {
     let mut trips = Trips::default();
     for number in 0..MAX_TRIPS {
         let file = |what: &str| zone.join(format!("trip_point_{number}_{what}"));
-        let Ok(kind) = bounded::read_text(&file("type"), 64) else { break };
+        let Ok(kind) = bounded::read_text(&file("type"), 64) else {
+            break;
+        };
         let celsius = summary.add(value(&file("temp"), sysfs::celsius)).flatten();
         match (kind.trim(), celsius) {
             ("critical", Some(celsius)) => trips.critical = Some(celsius),
             ("active", Some(celsius)) => {
                 let celsius = celsius + hysteresis(&file("hyst"));
-                trips.threshold = Some(trips.threshold.map_or(celsius, |lowest| lowest.min(celsius)));
+                trips.threshold = Some(
+                    trips
+                        .threshold
+                        .map_or(celsius, |lowest| lowest.min(celsius)),
+                );
             }
             _ => {}
         }
@@ -138,7 +198,10 @@ fn trips(zone: &Path, summary: &mut ReadSummary) -> Trips {
 
 /// The hysteresis of a trip point, 0 if it has none.
 fn hysteresis(path: &Path) -> f64 {
-    value(path, sysfs::degrees).ok().filter(|degrees| (0.0..100.0).contains(degrees)).unwrap_or_default()
+    value(path, sysfs::degrees)
+        .ok()
+        .filter(|degrees| (0.0..100.0).contains(degrees))
+        .unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -154,8 +217,14 @@ mod tests {
     #[test]
     fn a_second_fan_of_the_same_name_is_numbered() {
         assert_eq!(numbered("pwmfan", [].into_iter()), "pwmfan");
-        assert_eq!(numbered("pwmfan", ["pwmfan", "gpio_fan"].into_iter()), "pwmfan_2");
-        assert_eq!(numbered("pwmfan", ["pwmfan", "pwmfan_2"].into_iter()), "pwmfan_3");
+        assert_eq!(
+            numbered("pwmfan", ["pwmfan", "gpio_fan"].into_iter()),
+            "pwmfan_2"
+        );
+        assert_eq!(
+            numbered("pwmfan", ["pwmfan", "pwmfan_2"].into_iter()),
+            "pwmfan_3"
+        );
         assert_eq!(numbered("emc2305", ["emc2305"].into_iter()), "emc2305_2");
     }
 }

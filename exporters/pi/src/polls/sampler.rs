@@ -1,7 +1,9 @@
-//! The sampler: reads the kernel's under-voltage alarm, the chip's temperature and the firmware's throttle bits once a second.
+//! The sampler: reads the kernel's under-voltage alarm, the chip's temperature and the firmware's
+//! throttle bits once a second.
 //!
-//! It remembers the paths of the sensors. If a file is gone it searches again, because the number of a sensor changes when its
-//! driver is reloaded. A missing sensor is searched for at the interval of the slow polls.
+//! It remembers the paths of the sensors. If a file is gone it searches again, because the number
+//! of a sensor changes when its driver is reloaded. A missing sensor is searched for at the
+//! interval of the slow polls.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -37,19 +39,36 @@ struct Pause(Option<Timestamp>);
 
 impl Sampler {
     pub(crate) fn new(pi: Arc<Pi>) -> Sampler {
-        Sampler { pi, alarm: SensorFile::default(), zone: SensorFile::default(), firmware: Pause::default() }
+        Sampler {
+            pi,
+            alarm: SensorFile::default(),
+            zone: SensorFile::default(),
+            firmware: Pause::default(),
+        }
     }
 
     /// Reads all values once. Fails only if none of them could be read.
     pub(crate) fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
         self.pi.check_board()?;
-        let mut sample = Sample { alarm: self.alarm(now), celsius: self.celsius(now), ..Sample::default() };
+        let mut sample = Sample {
+            alarm: self.alarm(now),
+            celsius: self.celsius(now),
+            ..Sample::default()
+        };
         if let Some((bits, is_text)) = self.bits(now) {
             (sample.bits, sample.is_text) = (Some(bits), is_text);
         }
         self.pi.add_sample(sample, now);
         let no_value = sample.bits.is_none() && sample.alarm.is_none() && sample.celsius.is_none();
-        if no_value { Err(Failure::new(FailureKind::Absent, "find", "anything to sample")) } else { Ok(()) }
+        if no_value {
+            Err(Failure::new(
+                FailureKind::Absent,
+                "find",
+                "anything to sample",
+            ))
+        } else {
+            Ok(())
+        }
     }
 
     fn alarm(&mut self, now: Timestamp) -> Option<bool> {
@@ -72,11 +91,13 @@ impl Sampler {
         let pi = &self.pi;
         let text = pi.read(GENCMD, || {
             let answer = pi.firmware.text(Command::GetThrottled)?;
-            text::throttled(&answer)
-                .map_err(|error| Failure::new(error.kind(), "read the answer to", "get_throttled").because(error))
+            text::throttled(&answer).map_err(|error| {
+                Failure::new(error.kind(), "read the answer to", "get_throttled").because(error)
+            })
         });
         let bits = or_else(text.map(|bits| (bits, true)), || {
-            pi.read(TAG, || pi.firmware.number(Tag::Throttled)).map(|bits| (Bits(bits), false))
+            pi.read(TAG, || pi.firmware.number(Tag::Throttled))
+                .map(|bits| (Bits(bits), false))
         });
         self.firmware = Pause::after(&bits, now);
         bits.ok()
@@ -112,13 +133,16 @@ impl SensorFile {
 }
 
 impl Pause {
-    /// Starts a pause if the file is absent or denied, which will not change in a second. A refusal can be temporary.
+    /// Starts a pause if the file is absent or denied, which will not change in a second. A refusal
+    /// can be temporary.
     fn after<T>(read: &Result<T, Failure>, now: Timestamp) -> Pause {
-        let is_permanent = |failure: &Failure| matches!(failure.kind, FailureKind::Absent | FailureKind::Denied);
+        let is_permanent =
+            |failure: &Failure| matches!(failure.kind, FailureKind::Absent | FailureKind::Denied);
         Pause(read.as_ref().is_err_and(is_permanent).then_some(now))
     }
 
     fn is_active(&self, pi: &Pi, now: Timestamp) -> bool {
-        self.0.is_some_and(|since| now.since(since) < pi.config.slow_interval.get())
+        self.0
+            .is_some_and(|since| now.since(since) < pi.config.slow_interval.get())
     }
 }

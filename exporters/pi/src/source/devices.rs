@@ -1,8 +1,9 @@
 //! The child process: opens the firmware's devices and asks the questions.
 //!
-//! Text commands are sent to `/dev/vcio_gencmd`, which accepts nothing else and belongs to the group video. If it does not
-//! exist or cannot be opened, they are sent to `/dev/vcio`. Property tags are sent to `/dev/vcio` only. A device is opened for
-//! reading when it is first needed, and stays open.
+//! Text commands are sent to `/dev/vcio_gencmd`, which accepts nothing else and belongs to the
+//! group video. If it does not exist or cannot be opened, they are sent to `/dev/vcio`. Property
+//! tags are sent to `/dev/vcio` only. A device is opened for reading when it is first needed, and
+//! stays open.
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
@@ -19,8 +20,8 @@ use crate::parse::exchange::{self, MAX_EXCHANGE_TIME};
 use crate::parse::message;
 use crate::parse::question::Question;
 
-/// Runs the child process: answers questions with the devices in `folder` until the exporter ends. `lock` prevents a second
-/// child from asking while this one hangs in the kernel.
+/// Runs the child process: answers questions with the devices in `folder` until the exporter ends.
+/// `lock` prevents a second child from asking while this one hangs in the kernel.
 ///
 /// # Errors
 /// As [`child::serve`].
@@ -29,7 +30,9 @@ pub fn serve(folder: &Path, lock: Option<&Path>) -> Result<(), Failure> {
     child::serve(lock, |questions, memory| {
         // A single question has no time limit.
         let begun = (questions.len() > 1).then(Timestamp::now);
-        devices.answers(questions, memory, || begun.is_some_and(|begun| begun.elapsed() >= MAX_EXCHANGE_TIME))
+        devices.answers(questions, memory, || {
+            begun.is_some_and(|begun| begun.elapsed() >= MAX_EXCHANGE_TIME)
+        })
     })
 }
 
@@ -49,7 +52,8 @@ enum State {
     #[default]
     Untried,
     Opened(Opened),
-    /// It could not be opened; the system's error number. It is not tried again in the same exchange.
+    /// It could not be opened; the system's error number. It is not tried again in the same
+    /// exchange.
     OpenFailed(i32),
 }
 
@@ -64,12 +68,23 @@ impl Devices {
     #[must_use]
     pub fn new(folder: &Path) -> Devices {
         let (gencmd, vcio) = (State::default(), State::default());
-        Devices { folder: folder.to_owned(), gencmd, vcio, memory: Vec::new() }
+        Devices {
+            folder: folder.to_owned(),
+            gencmd,
+            vcio,
+            memory: Vec::new(),
+        }
     }
 
-    /// Answers the questions of one exchange ([`exchange`]) in order, the first always and the others until `out_of_time`
-    /// returns true. Reuses the memory of `packed`. Blocks as long as the firmware does.
-    pub fn answers(&mut self, questions: &[u8], mut packed: Vec<u8>, out_of_time: impl Fn() -> bool) -> Vec<u8> {
+    /// Answers the questions of one exchange ([`exchange`]) in order, the first always and the
+    /// others until `out_of_time` returns true. Reuses the memory of `packed`. Blocks as long as
+    /// the firmware does.
+    pub fn answers(
+        &mut self,
+        questions: &[u8],
+        mut packed: Vec<u8>,
+        out_of_time: impl Fn() -> bool,
+    ) -> Vec<u8> {
         packed.clear();
         for state in [&mut self.gencmd, &mut self.vcio] {
             if let State::OpenFailed(_) = state {
@@ -92,7 +107,10 @@ impl Devices {
     fn answer(&mut self, question: u8) -> Answer {
         match Question::from_byte(question) {
             Some(question) => self.ask(question),
-            None => Answer { device: Device::Gencmd, outcome: Outcome::NotAsked("unknown question".into()) },
+            None => Answer {
+                device: Device::Gencmd,
+                outcome: Outcome::NotAsked("unknown question".into()),
+            },
         }
     }
 
@@ -128,7 +146,10 @@ impl Devices {
             Ok(opened) => opened,
             Err(errno) => {
                 *state = State::OpenFailed(errno);
-                return Answer { device, outcome: Outcome::OpenFailed(errno) };
+                return Answer {
+                    device,
+                    outcome: Outcome::OpenFailed(errno),
+                };
             }
         };
         let outcome = opened.ask(question, std::mem::take(&mut self.memory));
@@ -169,7 +190,11 @@ fn open(path: &Path) -> Result<Opened, i32> {
     if !kind.is_char_device() {
         return Err(Errno::ENOTTY as i32);
     }
-    OpenOptions::new().read(true).open(path).map(Opened::Device).map_err(number)
+    OpenOptions::new()
+        .read(true)
+        .open(path)
+        .map(Opened::Device)
+        .map_err(number)
 }
 
 fn is_there(errno: i32) -> bool {
@@ -177,7 +202,10 @@ fn is_there(errno: i32) -> bool {
 }
 
 fn is_gone(errno: i32) -> bool {
-    matches!(Errno::from_raw(errno), Errno::ENOENT | Errno::ENODEV | Errno::ENXIO | Errno::EBADF | Errno::ENOTDIR)
+    matches!(
+        Errno::from_raw(errno),
+        Errno::ENOENT | Errno::ENODEV | Errno::ENXIO | Errno::EBADF | Errno::ENOTDIR
+    )
 }
 
 #[cfg(test)]
@@ -217,22 +245,40 @@ mod tests {
     #[test]
     fn the_error_of_an_existing_device_is_reported() {
         let denied = Outcome::OpenFailed(13);
-        assert_eq!(ask(&[("vcio_gencmd/open", "errno 13")], THROTTLED), (Device::Gencmd, denied.clone()));
-        assert_eq!(ask(&[("vcio/open", "errno 13")], THROTTLED), (Device::Vcio, denied.clone()));
+        assert_eq!(
+            ask(&[("vcio_gencmd/open", "errno 13")], THROTTLED),
+            (Device::Gencmd, denied.clone())
+        );
+        assert_eq!(
+            ask(&[("vcio/open", "errno 13")], THROTTLED),
+            (Device::Vcio, denied.clone())
+        );
         let both = [("vcio/open", "errno 13"), ("vcio_gencmd/open", "errno 13")];
         assert_eq!(ask(&both, THROTTLED), (Device::Gencmd, denied));
-        assert_eq!(ask(&[], THROTTLED), (Device::Gencmd, Outcome::OpenFailed(2)));
+        assert_eq!(
+            ask(&[], THROTTLED),
+            (Device::Gencmd, Outcome::OpenFailed(2))
+        );
     }
 
     #[test]
     fn tags_use_vcio_only() {
-        assert_eq!(ask(&[("vcio_gencmd/00000001", "5")], BUILD), (Device::Vcio, Outcome::OpenFailed(2)));
-        assert_eq!(ask(&[("vcio/other", "")], BUILD), (Device::Vcio, Outcome::CallFailed(22)));
+        assert_eq!(
+            ask(&[("vcio_gencmd/00000001", "5")], BUILD),
+            (Device::Vcio, Outcome::OpenFailed(2))
+        );
+        assert_eq!(
+            ask(&[("vcio/other", "")], BUILD),
+            (Device::Vcio, Outcome::CallFailed(22))
+        );
     }
 
     #[test]
     fn a_file_that_is_not_a_device_is_not_opened() {
-        assert_eq!(ask(&[("vcio", "a file")], BUILD).1, Outcome::OpenFailed(Errno::ENOTTY as i32));
+        assert_eq!(
+            ask(&[("vcio", "a file")], BUILD).1,
+            Outcome::OpenFailed(Errno::ENOTTY as i32)
+        );
         let other = Devices::new(Path::new("/nowhere")).answer(200);
         assert!(matches!(other.outcome, Outcome::NotAsked(_)));
     }
@@ -240,12 +286,19 @@ mod tests {
     /// The answers of one exchange.
     fn ask_all(devices: &mut Devices, questions: &[Question], out_of_time: bool) -> Vec<Answer> {
         let asked = exchange::encode_questions(questions).unwrap();
-        exchange::decode_answers(&devices.answers(&asked, Vec::new(), || out_of_time), questions.len()).unwrap()
+        exchange::decode_answers(
+            &devices.answers(&asked, Vec::new(), || out_of_time),
+            questions.len(),
+        )
+        .unwrap()
     }
 
     #[test]
     fn an_exchange_has_the_same_answers_as_single_questions() {
-        let root = machine(&[("vcio/get_throttled", "throttled=0x1"), ("vcio/00000001", "5")]);
+        let root = machine(&[
+            ("vcio/get_throttled", "throttled=0x1"),
+            ("vcio/00000001", "5"),
+        ]);
         let mut devices = Devices::new(&root.path().join("dev"));
         let all = [THROTTLED, BUILD, Question::Tag(Tag::Temperature), THROTTLED];
         let alone: Vec<Answer> = all.iter().map(|one| devices.ask(*one)).collect();
@@ -264,8 +317,15 @@ mod tests {
         let closed = |answer: &Answer| answer.outcome == Outcome::OpenFailed(13);
         assert!(ask_all(&mut devices, &[BUILD], false).iter().all(closed));
         fs::remove_file(root.path().join("dev/vcio/open")).unwrap();
-        assert_eq!(devices.ask(BUILD).outcome, Outcome::OpenFailed(13), "still the same exchange");
-        assert!(!ask_all(&mut devices, &[BUILD], false).iter().any(closed), "the next one tries again");
+        assert_eq!(
+            devices.ask(BUILD).outcome,
+            Outcome::OpenFailed(13),
+            "still the same exchange"
+        );
+        assert!(
+            !ask_all(&mut devices, &[BUILD], false).iter().any(closed),
+            "the next one tries again"
+        );
     }
 
     #[test]

@@ -1,7 +1,8 @@
-//! Asks the firmware through the child process. Remembers which device answers and which questions the firmware refuses.
+//! Asks the firmware through the child process. Remembers which device answers and which questions
+//! the firmware refuses.
 //!
-//! Several questions are sent to the child in one exchange, because most of the cost of an exchange is waking the child and the
-//! thread that waits for it.
+//! Several questions are sent to the child in one exchange, because most of the cost of an exchange
+//! is waking the child and the thread that waits for it.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -19,16 +20,24 @@ use crate::parse::question::{Command, Question, Tag};
 use crate::parse::{ParseError, exchange, message, text};
 
 /// The size limits of an exchange.
-const BOUNDS: Bounds = Bounds { question: exchange::MAX_QUESTIONS, answer: exchange::MAX_ANSWER_BYTES };
+const BOUNDS: Bounds = Bounds {
+    question: exchange::MAX_QUESTIONS,
+    answer: exchange::MAX_ANSWER_BYTES,
+};
 
 /// Asks the firmware. Tests replace the child process with a fake.
 pub trait AskFirmware: Send {
-    /// Sends the questions and waits at most `deadline`. Returns the answers in the order of the questions. If the firmware is
-    /// slow, only the first questions have an answer, but at least one.
+    /// Sends the questions and waits at most `deadline`. Returns the answers in the order of the
+    /// questions. If the firmware is slow, only the first questions have an answer, but at least
+    /// one.
     ///
     /// # Errors
     /// As [`Child::ask`]; `malformed` if the answers cannot be decoded.
-    fn exchange(&mut self, questions: &[Question], deadline: Duration) -> Result<Vec<Answer>, Failure>;
+    fn exchange(
+        &mut self,
+        questions: &[Question],
+        deadline: Duration,
+    ) -> Result<Vec<Answer>, Failure>;
 
     /// The time of an earlier question that has no answer yet.
     fn busy_since(&mut self) -> Option<Timestamp>;
@@ -41,21 +50,30 @@ pub struct Mailbox {
 }
 
 impl Mailbox {
-    /// Starts the child process: the same program with `arguments`, which must make it run [`super::devices::serve`].
+    /// Starts the child process: the same program with `arguments`, which must make it run
+    /// [`super::devices::serve`].
     ///
     /// # Errors
     /// As [`Child::start`].
     pub fn start(arguments: &[String]) -> Result<Mailbox, Failure> {
-        Ok(Mailbox { child: Child::start(arguments, BOUNDS)? })
+        Ok(Mailbox {
+            child: Child::start(arguments, BOUNDS)?,
+        })
     }
 }
 
 impl AskFirmware for Mailbox {
-    fn exchange(&mut self, questions: &[Question], deadline: Duration) -> Result<Vec<Answer>, Failure> {
+    fn exchange(
+        &mut self,
+        questions: &[Question],
+        deadline: Duration,
+    ) -> Result<Vec<Answer>, Failure> {
         let failed = |kind| Failure::new(kind, "ask", "the firmware");
-        let packed = exchange::encode_questions(questions).ok_or_else(|| failed(FailureKind::Unsupported))?;
+        let packed = exchange::encode_questions(questions)
+            .ok_or_else(|| failed(FailureKind::Unsupported))?;
         let bytes = self.child.ask(&packed, deadline)?;
-        exchange::decode_answers(&bytes, questions.len()).map_err(|error| failed(FailureKind::Malformed).because(error))
+        exchange::decode_answers(&bytes, questions.len())
+            .map_err(|error| failed(FailureKind::Malformed).because(error))
     }
 
     fn busy_since(&mut self) -> Option<Timestamp> {
@@ -68,10 +86,11 @@ impl AskFirmware for Mailbox {
 
 /// The firmware, shared by all polls.
 pub struct Firmware {
-    /// Locked during an exchange, at most for its deadline. The firmware answers one question at a time anyway, and while it
-    /// hangs the next exchange fails immediately.
+    /// Locked during an exchange, at most for its deadline. The firmware answers one question at a
+    /// time anyway, and while it hangs the next exchange fails immediately.
     mailbox: Mutex<Box<dyn AskFirmware>>,
-    /// The refused questions and the reasons. They are not asked again, because each refusal writes a line to the kernel's log.
+    /// The refused questions and the reasons. They are not asked again, because each refusal writes
+    /// a line to the kernel's log.
     refused: Mutex<BTreeMap<Question, (FailureKind, String)>>,
     /// The device that answered the last command.
     device: Mutex<Option<Device>>,
@@ -82,14 +101,20 @@ impl Firmware {
     /// The firmware that `mailbox` asks. `deadline` is the limit for each exchange.
     #[must_use]
     pub fn new(mailbox: Box<dyn AskFirmware>, deadline: Duration) -> Firmware {
-        Firmware { mailbox: Mutex::new(mailbox), refused: Mutex::default(), device: Mutex::default(), deadline }
+        Firmware {
+            mailbox: Mutex::new(mailbox),
+            refused: Mutex::default(),
+            device: Mutex::default(),
+            deadline,
+        }
     }
 
     /// The firmware's text answer to a command.
     ///
     /// # Errors
-    /// `absent` or `denied` if no device can be opened; `refused` or `unsupported` if the firmware refuses the command, which
-    /// is then not asked again; `timeout`, `blocked` or `lost` if there is no answer.
+    /// `absent` or `denied` if no device can be opened; `refused` or `unsupported` if the firmware
+    /// refuses the command, which is then not asked again; `timeout`, `blocked` or `lost` if there
+    /// is no answer.
     pub fn text(&self, command: Command) -> Result<Vec<u8>, Failure> {
         self.ask(&[Question::Text(command)]).text(command)
     }
@@ -104,7 +129,10 @@ impl Firmware {
 
     /// Asks several questions, in one exchange if the firmware answers quickly.
     pub fn ask(&self, questions: &[Question]) -> Answers<'_> {
-        let mut answers = Answers { firmware: self, answers: Vec::with_capacity(questions.len()) };
+        let mut answers = Answers {
+            firmware: self,
+            answers: Vec::with_capacity(questions.len()),
+        };
         answers.ask(questions);
         answers
     }
@@ -126,7 +154,10 @@ impl Firmware {
 
     /// The names of the refused questions, and the reasons.
     pub fn refusals(&self) -> Vec<(String, String)> {
-        lock(&self.refused).iter().map(|(question, (_, reason))| (question.name(), reason.clone())).collect()
+        lock(&self.refused)
+            .iter()
+            .map(|(question, (_, reason))| (question.name(), reason.clone()))
+            .collect()
     }
 
     /// The error of a question that was refused earlier.
@@ -152,9 +183,10 @@ impl Firmware {
                     (failed(error.kind()).because(error), permanent)
                 }
             },
-            Outcome::CallFailed(errno) => {
-                (failed(kind_of_errno(errno)).because(Errno::from_raw(errno)), is_permanent(errno))
-            }
+            Outcome::CallFailed(errno) => (
+                failed(kind_of_errno(errno)).because(Errno::from_raw(errno)),
+                is_permanent(errno),
+            ),
             Outcome::OpenFailed(errno) => (open_failure(answer.device, errno), false),
             Outcome::NotAsked(reason) => (failed(FailureKind::Malformed).because(reason), false),
         };
@@ -192,17 +224,35 @@ impl Answers<'_> {
     }
 
     /// Adds the answers of an exchange. Returns the questions without an answer.
-    fn add<'q>(&mut self, asked: &'q [Question], answered: Result<Vec<Answer>, Failure>) -> &'q [Question] {
-        let nothing = || Failure::new(FailureKind::Malformed, "ask", "the firmware").because("there are no answers");
-        match answered.and_then(|answers| if answers.is_empty() { Err(nothing()) } else { Ok(answers) }) {
+    fn add<'q>(
+        &mut self,
+        asked: &'q [Question],
+        answered: Result<Vec<Answer>, Failure>,
+    ) -> &'q [Question] {
+        let nothing = || {
+            Failure::new(FailureKind::Malformed, "ask", "the firmware")
+                .because("there are no answers")
+        };
+        match answered.and_then(|answers| {
+            if answers.is_empty() {
+                Err(nothing())
+            } else {
+                Ok(answers)
+            }
+        }) {
             Ok(answers) => {
                 let count = answers.len().min(asked.len());
-                self.answers.extend(asked.iter().copied().zip(answers.into_iter().map(Ok)));
+                self.answers
+                    .extend(asked.iter().copied().zip(answers.into_iter().map(Ok)));
                 &asked[count..]
             }
             Err(failure) => {
                 // None of the questions has an answer.
-                self.answers.extend(asked.iter().map(|question| (*question, Err(failure.again()))));
+                self.answers.extend(
+                    asked
+                        .iter()
+                        .map(|question| (*question, Err(failure.again()))),
+                );
                 &[]
             }
         }
@@ -236,12 +286,15 @@ impl Answers<'_> {
     pub fn number(&mut self, tag: Tag) -> Result<u32, Failure> {
         let question = Question::Tag(tag);
         let answer = self.take(question)?;
-        self.firmware.parse(question, answer, |message| message::number(message, tag))
+        self.firmware
+            .parse(question, answer, |message| message::number(message, tag))
     }
 
     fn take(&mut self, question: Question) -> Result<Answer, Failure> {
-        let not_asked =
-            || Failure::new(FailureKind::Unsupported, "ask for", question.name()).because("it was not asked");
+        let not_asked = || {
+            Failure::new(FailureKind::Unsupported, "ask for", question.name())
+                .because("it was not asked")
+        };
         let index = self.position(question).ok_or_else(not_asked)?;
         let answer = self.answers.swap_remove(index).1?;
         match answer.outcome {
@@ -264,7 +317,10 @@ fn open_failure(device: Device, errno: i32) -> Failure {
         _ => FailureKind::Refused,
     };
     let path = Path::new("/dev").join(device.name());
-    Failure { kind, ..Failure::device(&path, io::Error::from_raw_os_error(errno)) }
+    Failure {
+        kind,
+        ..Failure::device(&path, io::Error::from_raw_os_error(errno))
+    }
 }
 
 /// The kind of failure for a failed system call.
@@ -282,7 +338,10 @@ fn kind_of_errno(errno: i32) -> FailureKind {
 
 /// Whether the question would fail again. Each failure writes a line to the kernel's log.
 fn is_permanent(errno: i32) -> bool {
-    matches!(Errno::from_raw(errno), Errno::EINVAL | Errno::ENOTTY | Errno::ENOSYS)
+    matches!(
+        Errno::from_raw(errno),
+        Errno::EINVAL | Errno::ENOTTY | Errno::ENOSYS
+    )
 }
 
 #[cfg(test)]
@@ -300,9 +359,16 @@ mod tests {
     struct FixedAnswer(Outcome, Arc<AtomicUsize>);
 
     impl AskFirmware for FixedAnswer {
-        fn exchange(&mut self, questions: &[Question], _deadline: Duration) -> Result<Vec<Answer>, Failure> {
+        fn exchange(
+            &mut self,
+            questions: &[Question],
+            _deadline: Duration,
+        ) -> Result<Vec<Answer>, Failure> {
             self.1.fetch_add(questions.len(), Ordering::Relaxed);
-            let answer = Answer { device: Device::Vcio, outcome: self.0.clone() };
+            let answer = Answer {
+                device: Device::Vcio,
+                outcome: self.0.clone(),
+            };
             Ok(questions.iter().map(|_| answer.clone()).collect())
         }
 
@@ -313,7 +379,13 @@ mod tests {
 
     fn firmware(outcome: Outcome) -> (Firmware, Arc<AtomicUsize>) {
         let asked = Arc::new(AtomicUsize::new(0));
-        (Firmware::new(Box::new(FixedAnswer(outcome, Arc::clone(&asked))), Duration::from_secs(1)), asked)
+        (
+            Firmware::new(
+                Box::new(FixedAnswer(outcome, Arc::clone(&asked))),
+                Duration::from_secs(1),
+            ),
+            asked,
+        )
     }
 
     /// Asks the same question twice. Returns the failure, and how often the firmware was asked.
@@ -337,39 +409,78 @@ mod tests {
             (Errno::ETIMEDOUT, Timeout, 2),
             (Errno::EIO, Refused, 2),
         ] {
-            assert_eq!(twice(Outcome::CallFailed(errno as i32)), (kind, asked), "{errno}");
+            assert_eq!(
+                twice(Outcome::CallFailed(errno as i32)),
+                (kind, asked),
+                "{errno}"
+            );
         }
-        assert_eq!(twice(Outcome::OpenFailed(Errno::EACCES as i32)), (Denied, 2));
+        assert_eq!(
+            twice(Outcome::OpenFailed(Errno::EACCES as i32)),
+            (Denied, 2)
+        );
         assert_eq!(twice(Outcome::OpenFailed(Errno::EPERM as i32)), (Denied, 2));
-        assert_eq!(twice(Outcome::OpenFailed(Errno::ENOENT as i32)), (Absent, 2));
-        assert_eq!(twice(Outcome::Message(response::unanswered(Question::Tag(MEASURED)))), (Unsupported, 1));
-        assert_eq!(twice(Outcome::Message(vec![1, 2, 3])), (FailureKind::Malformed, 2));
+        assert_eq!(
+            twice(Outcome::OpenFailed(Errno::ENOENT as i32)),
+            (Absent, 2)
+        );
+        assert_eq!(
+            twice(Outcome::Message(response::unanswered(Question::Tag(
+                MEASURED
+            )))),
+            (Unsupported, 1)
+        );
+        assert_eq!(
+            twice(Outcome::Message(vec![1, 2, 3])),
+            (FailureKind::Malformed, 2)
+        );
     }
 
     #[test]
     fn a_refused_command_does_not_affect_other_commands() {
-        let refusal =
-            response::text(Question::Text(Command::PmicReadAdc), b"error=1 error_msg=\"Command not registered\"");
+        let refusal = response::text(
+            Question::Text(Command::PmicReadAdc),
+            b"error=1 error_msg=\"Command not registered\"",
+        );
         let (firmware, asked) = firmware(Outcome::Message(refusal));
         for _ in 0..3 {
-            assert_eq!(firmware.text(Command::PmicReadAdc).unwrap_err().kind, FailureKind::Unsupported);
+            assert_eq!(
+                firmware.text(Command::PmicReadAdc).unwrap_err().kind,
+                FailureKind::Unsupported
+            );
         }
         assert_eq!(asked.load(Ordering::Relaxed), 1);
         let _ = firmware.text(Command::MeasureTemp);
         assert_eq!(asked.load(Ordering::Relaxed), 2);
-        let names: Vec<_> = firmware.refusals().into_iter().map(|(name, _)| name).collect();
+        let names: Vec<_> = firmware
+            .refusals()
+            .into_iter()
+            .map(|(name, _)| name)
+            .collect();
         assert_eq!(names, ["measure_temp", "pmic_read_adc"]);
     }
 
     #[test]
     fn the_device_that_answered_is_known() {
-        let (firmware, _) =
-            firmware(Outcome::Message(response::text(Question::Text(Command::MeasureTemp), b"temp=1.0'C")));
+        let (firmware, _) = firmware(Outcome::Message(response::text(
+            Question::Text(Command::MeasureTemp),
+            b"temp=1.0'C",
+        )));
         assert_eq!(firmware.device(), None);
         assert_eq!(firmware.text(Command::MeasureTemp).unwrap(), b"temp=1.0'C");
         assert_eq!(firmware.device(), Some(Device::Vcio));
-        lock(&firmware.refused).insert(Question::Text(Command::ArmFreq), (FailureKind::Refused, "as before".into()));
-        assert_eq!(firmware.text(Command::ArmFreq).unwrap_err().kind, FailureKind::Refused);
-        assert_eq!(firmware.device(), Some(Device::Vcio), "the command was not asked");
+        lock(&firmware.refused).insert(
+            Question::Text(Command::ArmFreq),
+            (FailureKind::Refused, "as before".into()),
+        );
+        assert_eq!(
+            firmware.text(Command::ArmFreq).unwrap_err().kind,
+            FailureKind::Refused
+        );
+        assert_eq!(
+            firmware.device(),
+            Some(Device::Vcio),
+            "the command was not asked"
+        );
     }
 }

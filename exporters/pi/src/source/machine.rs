@@ -1,6 +1,8 @@
-//! Files of the kernel below a root: sensors by their **name**, thermal zones by their **type**, and the device tree.
+//! Files of the kernel below a root: sensors by their **name**, thermal zones by their **type**,
+//! and the device tree.
 //!
-//! The numbers in `hwmon3`, `thermal_zone0` and `trip_point_1` can change with every boot and kernel, so they identify nothing.
+//! The numbers in `hwmon3`, `thermal_zone0` and `trip_point_1` can change with every boot and
+//! kernel, so they identify nothing.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -36,7 +38,9 @@ impl Machine {
     /// The machine below `root`.
     #[must_use]
     pub fn new(root: &Path) -> Machine {
-        Machine { root: root.to_owned() }
+        Machine {
+            root: root.to_owned(),
+        }
     }
 
     /// A path below the root.
@@ -80,16 +84,26 @@ impl Machine {
     }
 
     /// All numbered devices in a class folder, except those whose name cannot be read.
-    fn class_devices(&self, class: &str, prefix: &str, name: &str) -> Result<Vec<ClassDevice>, Failure> {
+    fn class_devices(
+        &self,
+        class: &str,
+        prefix: &str,
+        name: &str,
+    ) -> Result<Vec<ClassDevice>, Failure> {
         let folder = self.at(class);
         let entries = bounded::list(&folder, ENTRIES)?;
         let numbered = entries.iter().filter(|entry| {
-            entry.strip_prefix(prefix).is_some_and(|number| number.bytes().all(|byte| byte.is_ascii_digit()))
+            entry
+                .strip_prefix(prefix)
+                .is_some_and(|number| number.bytes().all(|byte| byte.is_ascii_digit()))
         });
         let named = numbered.filter_map(|entry| {
             let folder = folder.join(entry);
             let name = bounded::read_attribute(&folder.join(name), ATTRIBUTE_BYTES).ok()?;
-            Some(ClassDevice { name: str::from_utf8(&name).ok()?.trim().to_owned(), folder })
+            Some(ClassDevice {
+                name: str::from_utf8(&name).ok()?.trim().to_owned(),
+                folder,
+            })
         });
         Ok(named.collect())
     }
@@ -109,17 +123,23 @@ impl Machine {
     /// `absent` if there is none; as [`Machine::zones`].
     pub fn cpu_zone(&self) -> Result<PathBuf, Failure> {
         let zones = self.zones()?;
-        let found = CPU_ZONES.iter().find_map(|name| find_by_name(zones.clone(), name));
-        found.ok_or_else(|| Failure::new(FailureKind::Absent, "find", "the thermal zone cpu-thermal"))
+        let found = CPU_ZONES
+            .iter()
+            .find_map(|name| find_by_name(zones.clone(), name));
+        found.ok_or_else(|| {
+            Failure::new(FailureKind::Absent, "find", "the thermal zone cpu-thermal")
+        })
     }
 
-    /// A property of the device tree, from `/proc/device-tree`, or from `/sys` if only that is mounted.
+    /// A property of the device tree, from `/proc/device-tree`, or from `/sys` if only that is
+    /// mounted.
     ///
     /// # Errors
     /// As [`bounded::read`].
     pub fn property(&self, path: &str) -> Result<Vec<u8>, Failure> {
         let property = |root: &str| bounded::read(&self.at(root).join(path), LIMIT);
-        property("proc/device-tree").or_else(|first| property("sys/firmware/devicetree/base").map_err(|_| first))
+        property("proc/device-tree")
+            .or_else(|first| property("sys/firmware/devicetree/base").map_err(|_| first))
     }
 
     /// A number in the device tree.
@@ -128,7 +148,8 @@ impl Machine {
     /// As [`Machine::property`]; `malformed` if it is not one cell.
     pub fn cell(&self, path: &str) -> Result<u32, Failure> {
         let property = self.property(path)?;
-        board::cell(&property).ok_or_else(|| parse_failure(Path::new(path), ParseError::malformed(&property)))
+        board::cell(&property)
+            .ok_or_else(|| parse_failure(Path::new(path), ParseError::malformed(&property)))
     }
 
     /// The board, by the device tree.
@@ -145,23 +166,43 @@ impl Machine {
     /// # Errors
     /// As [`bounded::read_text`].
     pub fn kernel(&self) -> Result<String, Failure> {
-        Ok(bounded::read_text(&self.at("proc/sys/kernel/osrelease"), LIMIT)?.trim().to_owned())
+        Ok(
+            bounded::read_text(&self.at("proc/sys/kernel/osrelease"), LIMIT)?
+                .trim()
+                .to_owned(),
+        )
     }
 
-    /// The model of the Raspberry Pi. Without a device tree, the device or driver that shows that it is one.
+    /// The model of the Raspberry Pi. Without a device tree, the device or driver that shows that
+    /// it is one.
     ///
     /// # Errors
     /// `absent` if this is not a Raspberry Pi.
     pub fn identify(&self) -> Result<String, Failure> {
         let board = self.board();
         if board.is_pi() {
-            return Ok(if board.model.is_empty() { board.board } else { board.model });
+            return Ok(if board.model.is_empty() {
+                board.board
+            } else {
+                board.model
+            });
         }
-        let device = ["dev/vcio_gencmd", "dev/vcio"].into_iter().find(|path| self.is_there(path));
-        let volt = || self.chip("rpi_volt").is_ok().then_some("the sensor rpi_volt");
-        let clock = || self.is_there(CPU_CLOCK).then_some("the driver of its CPU clock");
+        let device = ["dev/vcio_gencmd", "dev/vcio"]
+            .into_iter()
+            .find(|path| self.is_there(path));
+        let volt = || {
+            self.chip("rpi_volt")
+                .is_ok()
+                .then_some("the sensor rpi_volt")
+        };
+        let clock = || {
+            self.is_there(CPU_CLOCK)
+                .then_some("the driver of its CPU clock")
+        };
         match device.or_else(volt).or_else(clock) {
-            Some(device) => Ok(format!("a Raspberry Pi, recognized by {device} (its device tree cannot be read)")),
+            Some(device) => Ok(format!(
+                "a Raspberry Pi, recognized by {device} (its device tree cannot be read)"
+            )),
             None => Err(Failure::new(FailureKind::Absent, "find", "a Raspberry Pi")),
         }
     }
@@ -181,15 +222,22 @@ pub(crate) const CPU_CLOCK: &str = "sys/bus/platform/devices/raspberrypi-cpufreq
 ///
 /// # Errors
 /// As [`bounded::read`]; `malformed` if it cannot be parsed.
-pub fn value<T>(path: &Path, parse: impl FnOnce(&[u8]) -> Result<T, ParseError>) -> Result<T, Failure> {
-    parse(&bounded::read_attribute(path, ATTRIBUTE_BYTES)?).map_err(|error| parse_failure(path, error))
+pub fn value<T>(
+    path: &Path,
+    parse: impl FnOnce(&[u8]) -> Result<T, ParseError>,
+) -> Result<T, Failure> {
+    parse(&bounded::read_attribute(path, ATTRIBUTE_BYTES)?)
+        .map_err(|error| parse_failure(path, error))
 }
 
 /// The same for a file that is optional.
 ///
 /// # Errors
 /// As [`value`], except `absent`.
-pub fn optional<T>(path: &Path, parse: impl FnOnce(&[u8]) -> Result<T, ParseError>) -> Result<Option<T>, Failure> {
+pub fn optional<T>(
+    path: &Path,
+    parse: impl FnOnce(&[u8]) -> Result<T, ParseError>,
+) -> Result<Option<T>, Failure> {
     match value(path, parse) {
         Ok(value) => Ok(Some(value)),
         Err(failure) if failure.kind == FailureKind::Absent => Ok(None),
@@ -203,5 +251,7 @@ fn parse_failure(path: &Path, error: ParseError) -> Failure {
 }
 
 fn find_by_name(all: Vec<ClassDevice>, name: &str) -> Option<PathBuf> {
-    all.into_iter().find(|one| one.name == name).map(|one| one.folder)
+    all.into_iter()
+        .find(|one| one.name == name)
+        .map(|one| one.folder)
 }

@@ -2,7 +2,8 @@
 //!
 //! - [`machine`]: files of the kernel and the device tree.
 //! - [`firmware`]: asks the firmware through the child process, and remembers refused questions.
-//! - [`devices`]: the child process. While the firmware hangs, a process that asks it cannot be killed, so only the child asks.
+//! - [`devices`]: the child process. While the firmware hangs, a process that asks it cannot be
+//!   killed, so only the child asks.
 //! - [`mailbox`]: the system call, the only `unsafe` code of this crate.
 
 pub mod devices;

@@ -1,9 +1,10 @@
 //! A recorded firmware: a folder in place of a device, with a file for the answer to each question.
 //!
-//! The file has the name of the question ([`Question::name`]). It contains the text of the answer, or the words of a tag's
-//! value (`3 600117184`, decimal or 0x). It can also contain `errno N` (the system call fails) or `unanswered`. A question
-//! without a file is unknown to the firmware, which answers a command with an error and fails the message of a tag. With `errno
-//! N` in the file `open`, the device cannot be opened. A FIFO in place of a file is a firmware that hangs.
+//! The file has the name of the question ([`Question::name`]). It contains the text of the answer,
+//! or the words of a tag's value (`3 600117184`, decimal or 0x). It can also contain `errno N` (the
+//! system call fails) or `unanswered`. A question without a file is unknown to the firmware, which
+//! answers a command with an error and fails the message of a tag. With `errno N` in the file
+//! `open`, the device cannot be opened. A FIFO in place of a file is a firmware that hangs.
 
 use std::path::{Path, PathBuf};
 
@@ -31,7 +32,14 @@ impl Recording {
     /// The recorded error number if the device cannot be opened.
     pub(super) fn open(folder: &Path) -> Result<Recording, i32> {
         let text = bounded::read_text(&folder.join("open"), MAX_BYTES).ok();
-        text.as_deref().and_then(errno).map_or_else(|| Ok(Recording { folder: folder.to_owned() }), Err)
+        text.as_deref().and_then(errno).map_or_else(
+            || {
+                Ok(Recording {
+                    folder: folder.to_owned(),
+                })
+            },
+            Err,
+        )
     }
 
     /// The recorded answer. `memory` is an earlier message whose memory is reused.
@@ -55,7 +63,12 @@ fn outcome(question: Question, bytes: &[u8], memory: Vec<u8>) -> Outcome {
     match question {
         Question::Text(_) => Outcome::Message(response::text_reusing(memory, question, bytes)),
         Question::Tag(_) => words(&text).map_or_else(
-            || Outcome::NotAsked(format!("the recording of {} has no numbers", question.name())),
+            || {
+                Outcome::NotAsked(format!(
+                    "the recording of {} has no numbers",
+                    question.name()
+                ))
+            },
             |words| Outcome::Message(response::words(question, &words)),
         ),
     }
@@ -63,7 +76,11 @@ fn outcome(question: Question, bytes: &[u8], memory: Vec<u8>) -> Outcome {
 
 fn unknown(question: Question, memory: Vec<u8>) -> Outcome {
     match question {
-        Question::Text(_) => Outcome::Message(response::text_reusing(memory, question, NOT_REGISTERED.as_bytes())),
+        Question::Text(_) => Outcome::Message(response::text_reusing(
+            memory,
+            question,
+            NOT_REGISTERED.as_bytes(),
+        )),
         Question::Tag(_) => Outcome::CallFailed(Errno::EINVAL as i32),
     }
 }
@@ -98,7 +115,9 @@ mod tests {
 
     fn answer(recording: &Recording) -> String {
         match recording.answer(TEMP, Vec::new()) {
-            Outcome::Message(answer) => String::from_utf8(message::text(&answer).unwrap().to_vec()).unwrap(),
+            Outcome::Message(answer) => {
+                String::from_utf8(message::text(&answer).unwrap().to_vec()).unwrap()
+            }
             other => format!("{other:?}"),
         }
     }
@@ -133,7 +152,9 @@ mod tests {
 
     #[test]
     fn a_recording_answers_like_the_firmware() {
-        let Outcome::Message(answer) = content(TEMP, b"temp=48.2'C\n") else { panic!("a text has an answer") };
+        let Outcome::Message(answer) = content(TEMP, b"temp=48.2'C\n") else {
+            panic!("a text has an answer")
+        };
         assert_eq!(message::text(&answer), Ok(&b"temp=48.2'C"[..]));
         let Outcome::Message(answer) = content(Question::Tag(MEASURED), b"3 0x10\n") else {
             panic!("words have an answer")
@@ -144,7 +165,13 @@ mod tests {
             content(Question::Tag(MEASURED), b"unanswered"),
             Outcome::Message(response::unanswered(Question::Tag(MEASURED)))
         );
-        assert!(matches!(content(Question::Tag(MEASURED), b"three"), Outcome::NotAsked(_)));
-        assert_eq!(unknown(Question::Tag(MEASURED), Vec::new()), Outcome::CallFailed(22));
+        assert!(matches!(
+            content(Question::Tag(MEASURED), b"three"),
+            Outcome::NotAsked(_)
+        ));
+        assert_eq!(
+            unknown(Question::Tag(MEASURED), Vec::new()),
+            Outcome::CallFailed(22)
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! The status of the cluster: how many voters work, how many the quorum needs, how many may fail, whether the loss of a whole
-//! failure domain is survived, and why one more failure is not.
+//! The status of the cluster: how many voters work, how many the quorum needs, how many may fail,
+//! whether the loss of a whole failure domain is survived, and why one more failure is not.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,8 @@ pub struct ClusterStatus {
     pub voters: Vec<(Member, VoterStatus)>,
     /// How many voters may fail; `None` if a voter was not probed, or no voter is known.
     pub redundancy: Option<Redundancy>,
-    /// Members that answer, by role in the order of [`Role::ALL`]; `None` if one of them was not probed.
+    /// Members that answer, by role in the order of [`Role::ALL`]; `None` if one of them was not
+    /// probed.
     pub members_online: Option<[usize; 3]>,
     /// The failure domains of the effective voters.
     pub failure_domains: Option<FailureDomains>,
@@ -113,10 +114,16 @@ pub struct Redundancy {
 }
 
 impl ClusterStatus {
-    /// The status without what follows from it: the reason, and what is safe to do. [`super::assess`] adds them.
+    /// The status without what follows from it: the reason, and what is safe to do.
+    /// [`super::assess`] adds them.
     pub(super) fn new(input: &Input) -> ClusterStatus {
         let view = ClusterView::from_input(input);
-        let with_status = |member: &Member| (member.clone(), VoterStatus::assess(&member.address, &view, input));
+        let with_status = |member: &Member| {
+            (
+                member.clone(),
+                VoterStatus::assess(&member.address, &view, input),
+            )
+        };
         let voters: Vec<_> = view.with_role(Role::Voter).map(with_status).collect();
         ClusterStatus {
             members_online: members_online(&view, input),
@@ -141,7 +148,8 @@ impl ClusterStatus {
     /// Whether one more voter may fail; `None` if that cannot be told.
     #[must_use]
     pub fn ha(&self) -> Option<bool> {
-        self.redundancy.map(|redundancy| redundancy.failures_tolerable >= 1)
+        self.redundancy
+            .map(|redundancy| redundancy.failures_tolerable >= 1)
     }
 
     /// What `microk8s status` says: more than two members have the role voter, alive or not
@@ -160,18 +168,35 @@ impl ClusterStatus {
     }
 }
 
-fn redundancy(view: &ClusterView, voters: &[(Member, VoterStatus)], input: &Input) -> Option<Redundancy> {
-    let all_probed = !voters.iter().any(|(_, status)| *status == VoterStatus::Unknown(Uncertainty::NotAsked));
+fn redundancy(
+    view: &ClusterView,
+    voters: &[(Member, VoterStatus)],
+    input: &Input,
+) -> Option<Redundancy> {
+    let all_probed = !voters
+        .iter()
+        .any(|(_, status)| *status == VoterStatus::Unknown(Uncertainty::NotAsked));
     if voters.is_empty() || !all_probed {
         return None;
     }
     let is_up = |member: &Member| input.peer(&member.address).is_some_and(|peer| peer.is_up());
-    let effective = voters.iter().filter(|(_, status)| status.is_effective()).count();
+    let effective = voters
+        .iter()
+        .filter(|(_, status)| status.is_effective())
+        .count();
     let margin = difference(effective, quorum_size(voters.len()));
     let has_leader = view.leader.is_some();
     let can_commit = has_leader && margin >= 0 && input.etcd.alarms.is_empty();
-    let tolerable = if can_commit { usize::try_from(margin).unwrap_or(0) } else { 0 };
-    let others = view.members.iter().filter(|member| member.role != Role::Voter && is_up(member)).count();
+    let tolerable = if can_commit {
+        usize::try_from(margin).unwrap_or(0)
+    } else {
+        0
+    };
+    let others = view
+        .members
+        .iter()
+        .filter(|member| member.role != Role::Voter && is_up(member))
+        .count();
     let replaces_voters = can_commit && !input.is_etcd();
     Some(Redundancy {
         voters_online: voters.iter().filter(|(member, _)| is_up(member)).count(),
@@ -186,10 +211,15 @@ fn redundancy(view: &ClusterView, voters: &[(Member, VoterStatus)], input: &Inpu
     })
 }
 
-/// How many of these members may fail one after another. With time in between, a standby replaces each failed voter,
-/// until two members are left, of which one is a voter (go-dqlite `app/roles.go`).
+/// How many of these members may fail one after another. With time in between, a standby replaces
+/// each failed voter, until two members are left, of which one is a voter (go-dqlite
+/// `app/roles.go`).
 fn sequential(members: usize) -> usize {
-    if members < VOTERS_WANTED { 0 } else { members - 2 }
+    if members < VOTERS_WANTED {
+        0
+    } else {
+        members - 2
+    }
 }
 
 fn members_online(view: &ClusterView, input: &Input) -> Option<[usize; 3]> {
@@ -202,8 +232,12 @@ fn members_online(view: &ClusterView, input: &Input) -> Option<[usize; 3]> {
 
 fn failure_domains(voters: &[(Member, VoterStatus)], input: &Input) -> Option<FailureDomains> {
     let effective = voters.iter().filter(|(_, status)| status.is_effective());
-    let answers = effective.filter_map(|(member, _)| input.peer(&member.address)?.answer.as_ref().ok());
-    FailureDomains::of_voters(answers.filter_map(|answer| answer.failure_domain), quorum_size(voters.len()))
+    let answers =
+        effective.filter_map(|(member, _)| input.peer(&member.address)?.answer.as_ref().ok());
+    FailureDomains::of_voters(
+        answers.filter_map(|answer| answer.failure_domain),
+        quorum_size(voters.len()),
+    )
 }
 
 fn difference(one: usize, other: usize) -> i64 {
@@ -211,8 +245,8 @@ fn difference(one: usize, other: usize) -> i64 {
     signed(one) - signed(other)
 }
 
-/// The reason. What this node's own files say comes first, since a person can fix it at once; then a lost quorum or
-/// leader; then what keeps a working cluster from surviving one more failure.
+/// The reason. What this node's own files say comes first, since a person can fix it at once; then
+/// a lost quorum or leader; then what keeps a working cluster from surviving one more failure.
 #[must_use]
 pub fn ha_reason(cluster: &ClusterStatus, input: &Input) -> HaReason {
     if cluster.ha() == Some(true) {
@@ -220,8 +254,11 @@ pub fn ha_reason(cluster: &ClusterStatus, input: &Input) -> HaReason {
     }
     let of_cluster = not_writable(cluster, input).unwrap_or_else(|| no_redundancy(cluster));
     // The addon is no remedy for an etcd that is down, or for an external one with enough members.
-    let hides_etcd = !input.peers.is_empty() && input.is_etcd() && of_cluster != HaReason::TooFewMembers;
-    local_reason(input).filter(|reason| !(hides_etcd && *reason == HaReason::AddonDisabled)).unwrap_or(of_cluster)
+    let hides_etcd =
+        !input.peers.is_empty() && input.is_etcd() && of_cluster != HaReason::TooFewMembers;
+    local_reason(input)
+        .filter(|reason| !(hides_etcd && *reason == HaReason::AddonDisabled))
+        .unwrap_or(of_cluster)
 }
 
 fn local_reason(input: &Input) -> Option<HaReason> {
@@ -235,12 +272,18 @@ fn local_reason(input: &Input) -> Option<HaReason> {
     if local.has_lock(Lock::LowMemory) {
         return Some(HaReason::LowMemoryGuard);
     }
-    let is_off = local.locks.as_ref().is_some_and(|locks| !locks.contains(&Lock::HaCluster));
+    let is_off = local
+        .locks
+        .as_ref()
+        .is_some_and(|locks| !locks.contains(&Lock::HaCluster));
     (is_off || local.has_lock(Lock::NoDqlite)).then_some(HaReason::AddonDisabled)
 }
 
 fn not_writable(cluster: &ClusterStatus, input: &Input) -> Option<HaReason> {
-    let Some(redundancy) = cluster.redundancy.filter(|_| input.peers.iter().any(|peer| peer.is_up())) else {
+    let Some(redundancy) = cluster
+        .redundancy
+        .filter(|_| input.peers.iter().any(|peer| peer.is_up()))
+    else {
         return Some(HaReason::Unreachable);
     };
     if redundancy.margin < 0 {
@@ -269,8 +312,15 @@ fn no_redundancy(cluster: &ClusterStatus) -> HaReason {
                     | VoterStatus::Unknown(Uncertainty::NotFollowing)
             )
     };
-    let any_offline = cluster.voters.iter().any(|(_, status)| !status.is_effective() && !is_lagging(status));
-    if any_offline { HaReason::VoterOffline } else { HaReason::VoterLagging }
+    let any_offline = cluster
+        .voters
+        .iter()
+        .any(|(_, status)| !status.is_effective() && !is_lagging(status));
+    if any_offline {
+        HaReason::VoterOffline
+    } else {
+        HaReason::VoterLagging
+    }
 }
 
 /// The failure domains of the voters.
@@ -278,8 +328,8 @@ fn no_redundancy(cluster: &ClusterStatus) -> HaReason {
 pub struct FailureDomains {
     /// Different domains among the voters.
     pub count: usize,
-    /// Whether the quorum survives the loss of the domain with the most voters. `None` while all voters are in one
-    /// domain: that is MicroK8s' default and means "not configured".
+    /// Whether the quorum survives the loss of the domain with the most voters. `None` while all
+    /// voters are in one domain: that is MicroK8s' default and means "not configured".
     pub loss_tolerable: Option<bool>,
 }
 
@@ -292,7 +342,10 @@ impl FailureDomains {
         let largest = voters.values().copied().max()?;
         let all: usize = voters.values().sum();
         let loss_tolerable = (voters.len() > 1).then(|| all - largest >= quorum);
-        Some(FailureDomains { count: voters.len(), loss_tolerable })
+        Some(FailureDomains {
+            count: voters.len(),
+            loss_tolerable,
+        })
     }
 }
 
@@ -302,8 +355,14 @@ mod tests {
 
     #[test]
     fn the_loss_of_the_largest_domain_decides() {
-        let domains = |domains: &[u64], quorum| FailureDomains::of_voters(domains.iter().copied(), quorum);
-        let expected = |count, loss_tolerable| Some(FailureDomains { count, loss_tolerable });
+        let domains =
+            |domains: &[u64], quorum| FailureDomains::of_voters(domains.iter().copied(), quorum);
+        let expected = |count, loss_tolerable| {
+            Some(FailureDomains {
+                count,
+                loss_tolerable,
+            })
+        };
         assert_eq!(domains(&[], 2), None);
         assert_eq!(domains(&[1, 1, 1], 2), expected(1, None));
         assert_eq!(domains(&[1, 2, 3], 2), expected(3, Some(true)));

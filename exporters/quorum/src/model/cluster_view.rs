@@ -1,8 +1,8 @@
 //! Whose member list is used, and who leads.
 //!
-//! A member that others name as the leader may be dead: after a crash the followers name it for some seconds more. So
-//! only a member that names *itself* is a confirmed leader. If two do, because one of them is cut off and has not
-//! noticed, it is the one that a quorum follows.
+//! A member that others name as the leader may be dead: after a crash the followers name it for
+//! some seconds more. So only a member that names *itself* is a confirmed leader. If two do,
+//! because one of them is cut off and has not noticed, it is the one that a quorum follows.
 
 use std::collections::BTreeSet;
 
@@ -31,16 +31,34 @@ impl ClusterView {
     /// The view that follows from the members' answers and from `cluster.yaml`.
     #[must_use]
     pub fn from_input(input: &Input) -> ClusterView {
-        let leaders_claimed: Vec<String> =
-            input.peers.iter().filter(|peer| peer.claims_to_lead()).map(|peer| peer.address.clone()).collect();
-        let answers = input.peers.iter().filter_map(|peer| peer.answer.as_ref().ok());
-        let leaders_named = answers.filter_map(|answer| answer.leader.as_ref()).map(|leader| leader.id).collect();
+        let leaders_claimed: Vec<String> = input
+            .peers
+            .iter()
+            .filter(|peer| peer.claims_to_lead())
+            .map(|peer| peer.address.clone())
+            .collect();
+        let answers = input
+            .peers
+            .iter()
+            .filter_map(|peer| peer.answer.as_ref().ok());
+        let leaders_named = answers
+            .filter_map(|answer| answer.leader.as_ref())
+            .map(|leader| leader.id)
+            .collect();
         let (authority, members) = authoritative_members(input, &leaders_claimed);
         let leader = confirmed_leader(input, &leaders_claimed);
-        let leader =
-            members.iter().find(|member| Some(member.address.as_str()) == leader && member.role == Role::Voter);
+        let leader = members
+            .iter()
+            .find(|member| Some(member.address.as_str()) == leader && member.role == Role::Voter);
         let leader = leader.cloned();
-        ClusterView { authority, members, leader, leaders_claimed, leaders_named, has_learners: input.is_etcd() }
+        ClusterView {
+            authority,
+            members,
+            leader,
+            leaders_claimed,
+            leaders_named,
+            has_learners: input.is_etcd(),
+        }
     }
 
     /// The member at an address.
@@ -51,13 +69,19 @@ impl ClusterView {
 
     /// The members with a role.
     pub fn with_role(&self, role: Role) -> impl Iterator<Item = &Member> {
-        self.members.iter().filter(move |member| member.role == role)
+        self.members
+            .iter()
+            .filter(move |member| member.role == role)
     }
 
-    /// Whether the member list is from a voter or standby. Only then does it also prove who is *not* a member.
+    /// Whether the member list is from a voter or standby. Only then does it also prove who is
+    /// *not* a member.
     #[must_use]
     pub fn is_authoritative(&self) -> bool {
-        matches!(self.authority, Authority::Leader | Authority::Voter | Authority::Standby)
+        matches!(
+            self.authority,
+            Authority::Leader | Authority::Voter | Authority::Standby
+        )
     }
 
     /// Whether a list has the same members with the same roles, in any order.
@@ -66,8 +90,8 @@ impl ClusterView {
         sorted(members) == self.members
     }
 
-    /// Compares the member list of a peer with this one; `None` if the peer does not answer or this list is not
-    /// authoritative.
+    /// Compares the member list of a peer with this one; `None` if the peer does not answer or this
+    /// list is not authoritative.
     #[must_use]
     pub fn compare_members(&self, peer: &Peer) -> Option<Comparison> {
         let answer = peer.answer.as_ref().ok()?;
@@ -108,17 +132,29 @@ pub(crate) const fn quorum_size(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// The address of the confirmed leader: the only one that names itself, or the one of several that a quorum of its
-/// voters names.
+/// The address of the confirmed leader: the only one that names itself, or the one of several that
+/// a quorum of its voters names.
 fn confirmed_leader<'a>(input: &Input, claimed: &'a [String]) -> Option<&'a str> {
     if let [only] = claimed {
         return Some(only);
     }
     let has_quorum = |leader: &&String| {
-        let Some(answer) = input.peer(leader).and_then(|peer| peer.answer.as_ref().ok()) else { return false };
-        let voters = || answer.members.iter().filter(|member| member.role == Role::Voter);
+        let Some(answer) = input
+            .peer(leader)
+            .and_then(|peer| peer.answer.as_ref().ok())
+        else {
+            return false;
+        };
+        let voters = || {
+            answer
+                .members
+                .iter()
+                .filter(|member| member.role == Role::Voter)
+        };
         let follows = |member: &&Member| {
-            let named = input.peer(&member.address).and_then(|peer| peer.answer.as_ref().ok()?.leader.as_ref());
+            let named = input
+                .peer(&member.address)
+                .and_then(|peer| peer.answer.as_ref().ok()?.leader.as_ref());
             named.is_some_and(|named| named.address == **leader)
         };
         voters().filter(follows).count() >= quorum_size(voters().count())
@@ -126,18 +162,27 @@ fn confirmed_leader<'a>(input: &Input, claimed: &'a [String]) -> Option<&'a str>
     claimed.iter().find(has_quorum).map(String::as_str)
 }
 
-/// The member list of the confirmed leader; else the one that most voters have; else that of the standbys; else
-/// `cluster.yaml`.
+/// The member list of the confirmed leader; else the one that most voters have; else that of the
+/// standbys; else `cluster.yaml`.
 fn authoritative_members(input: &Input, claimed: &[String]) -> (Authority, Vec<Member>) {
-    let answers = || input.peers.iter().filter_map(|peer| Some((peer.address.as_str(), peer.answer.as_ref().ok()?)));
+    let answers = || {
+        input
+            .peers
+            .iter()
+            .filter_map(|peer| Some((peer.address.as_str(), peer.answer.as_ref().ok()?)))
+    };
     if let Some(leader) = confirmed_leader(input, claimed)
         && let Some((_, answer)) = answers().find(|(address, _)| *address == leader)
         && !answer.members.is_empty()
     {
         return (Authority::Leader, sorted(&answer.members));
     }
-    for (role, authority) in [(Role::Voter, Authority::Voter), (Role::Standby, Authority::Standby)] {
-        let with_role = answers().filter(|(address, answer)| own_role(address, &answer.members) == Some(role));
+    for (role, authority) in [
+        (Role::Voter, Authority::Voter),
+        (Role::Standby, Authority::Standby),
+    ] {
+        let with_role =
+            answers().filter(|(address, answer)| own_role(address, &answer.members) == Some(role));
         if let Some(members) = most_common_list(with_role.map(|(_, answer)| answer)) {
             return (authority, members);
         }
@@ -150,10 +195,14 @@ fn authoritative_members(input: &Input, claimed: &[String]) -> (Authority, Vec<M
 
 /// The role of the node at an address in its *own* member list.
 fn own_role(address: &str, members: &[Member]) -> Option<Role> {
-    members.iter().find(|member| member.address == address).map(|member| member.role)
+    members
+        .iter()
+        .find(|member| member.address == address)
+        .map(|member| member.role)
 }
 
-/// The list that most of them have. Of several, the first, so that the same input gives the same view.
+/// The list that most of them have. Of several, the first, so that the same input gives the same
+/// view.
 fn most_common_list<'a>(answers: impl Iterator<Item = &'a PeerAnswer>) -> Option<Vec<Member>> {
     let mut counts: Vec<(Vec<Member>, usize)> = Vec::new();
     for answer in answers {
@@ -164,7 +213,10 @@ fn most_common_list<'a>(answers: impl Iterator<Item = &'a PeerAnswer>) -> Option
         }
     }
     let most = counts.iter().map(|(_, count)| *count).max()?;
-    counts.into_iter().find(|(_, count)| *count == most).map(|(members, _)| members)
+    counts
+        .into_iter()
+        .find(|(_, count)| *count == most)
+        .map(|(members, _)| members)
 }
 
 fn sorted(members: &[Member]) -> Vec<Member> {

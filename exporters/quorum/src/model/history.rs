@@ -1,5 +1,5 @@
-//! What only time shows: elections between two rounds of probes, time without a leader, a log that does not grow while
-//! others do.
+//! What only time shows: elections between two rounds of probes, time without a leader, a log that
+//! does not grow while others do.
 //!
 //! The time is an argument. A round in which nobody could be probed adds nothing.
 
@@ -23,8 +23,8 @@ pub struct History {
     leader: Option<u64>,
     leader_since: Option<Timestamp>,
     term: Option<u64>,
-    /// Elections counted by the term since a leader was last confirmed. The next confirmed leader is then no further
-    /// election.
+    /// Elections counted by the term since a leader was last confirmed. The next confirmed leader
+    /// is then no further election.
     elections_by_term: u64,
     leader_changes: u64,
     leaderless: Duration,
@@ -32,8 +32,15 @@ pub struct History {
 }
 
 impl History {
-    /// Adds a round of probes: who leads, and the Raft term on this node's disk if it could be read.
-    pub fn add_round(&mut self, now: Timestamp, view: &ClusterView, input: &Input, term: Option<u64>) {
+    /// Adds a round of probes: who leads, and the Raft term on this node's disk if it could be
+    /// read.
+    pub fn add_round(
+        &mut self,
+        now: Timestamp,
+        view: &ClusterView,
+        input: &Input,
+        term: Option<u64>,
+    ) {
         self.count_elections(view, term, now);
         let any_up = input.peers.iter().any(|peer| peer.is_up());
         if let Some(last) = self.last_round
@@ -47,18 +54,26 @@ impl History {
 
     /// Adds the last index of the longest log.
     pub fn add_highest_index(&mut self, now: Timestamp, index: u64) {
-        while self.highest_indexes.front().is_some_and(|(then, _)| now.since(*then) > REMEMBERED) {
+        while self
+            .highest_indexes
+            .front()
+            .is_some_and(|(then, _)| now.since(*then) > REMEMBERED)
+        {
             self.highest_indexes.pop_front();
         }
         self.highest_indexes.push_back((now, index));
     }
 
-    /// Whether a log that ended at `index` when it was read at `taken` has stalled: the longest log was beyond that
-    /// index ten seconds earlier.
+    /// Whether a log that ended at `index` when it was read at `taken` has stalled: the longest log
+    /// was beyond that index ten seconds earlier.
     #[must_use]
     pub fn is_stalled(&self, index: u64, taken: Timestamp) -> bool {
         let is_old = |then: &Timestamp| taken.monotonic.saturating_sub(then.monotonic) >= CATCH_UP;
-        let then = self.highest_indexes.iter().rev().find(|(then, _)| is_old(then));
+        let then = self
+            .highest_indexes
+            .iter()
+            .rev()
+            .find(|(then, _)| is_old(then));
         then.is_some_and(|(_, highest)| index < *highest)
     }
 
@@ -69,7 +84,9 @@ impl History {
             self.elections_by_term += elections;
         }
         self.term = term.or(self.term);
-        let Some(leader) = view.leader.as_ref().map(|leader| leader.id) else { return };
+        let Some(leader) = view.leader.as_ref().map(|leader| leader.id) else {
+            return;
+        };
         if self.leader.is_some_and(|before| before != leader) && self.elections_by_term == 0 {
             self.leader_changes += 1;
         }
@@ -96,6 +113,7 @@ impl History {
     #[must_use]
     pub fn leader_since(&self, view: &ClusterView) -> Option<Timestamp> {
         let current = view.leader.as_ref().map(|leader| leader.id);
-        self.leader_since.filter(|_| current.is_some() && current == self.leader)
+        self.leader_since
+            .filter(|_| current.is_some() && current == self.leader)
     }
 }

@@ -1,4 +1,5 @@
-//! Everything that is known about the cluster at one moment. Readings that are too old are not in it.
+//! Everything that is known about the cluster at one moment. Readings that are too old are not in
+//! it.
 
 pub mod etcd;
 pub mod kubernetes;
@@ -47,7 +48,11 @@ impl Peer {
     /// Whether it names itself as the leader.
     #[must_use]
     pub fn claims_to_lead(&self) -> bool {
-        let named = self.answer.as_ref().ok().and_then(|answer| answer.leader.as_ref());
+        let named = self
+            .answer
+            .as_ref()
+            .ok()
+            .and_then(|answer| answer.leader.as_ref());
         named.is_some_and(|leader| leader.address == self.address)
     }
 }
@@ -63,8 +68,8 @@ pub struct Disk {
     pub free_bytes: Option<u64>,
     /// Its log has not reached the index that the longest log already had ten seconds before.
     pub log_stalled: bool,
-    /// The disk was full once, and its dqlite has not been restarted since. Such a voter may follow the leader and
-    /// still not store its last entries.
+    /// The disk was full once, and its dqlite has not been restarted since. Such a voter may follow
+    /// the leader and still not store its last entries.
     pub was_full: bool,
     /// The leader (a member id) whose log ended at the same index in one of the last comparisons.
     pub in_sync_with: Option<u64>,
@@ -72,12 +77,13 @@ pub struct Disk {
     pub stays_behind: bool,
 }
 
-/// Space for one more segment: dqlite allocates 8 MiB before it writes one (dqlite `src/raft/uv.h`).
+/// Space for one more segment: dqlite allocates 8 MiB before it writes one (dqlite
+/// `src/raft/uv.h`).
 pub const SEGMENT_BYTES: u64 = 8 << 20;
 
 impl Disk {
-    /// Whether dqlite certainly cannot write here. A missing open segment alone does not prove it: there may have been
-    /// nothing to write since the start. So the log must have stalled too.
+    /// Whether dqlite certainly cannot write here. A missing open segment alone does not prove it:
+    /// there may have been nothing to write since the start. So the log must have stalled too.
     #[must_use]
     pub fn cannot_write(&self) -> bool {
         !has_space_for_segment(self.free_bytes) || (self.open_segments == 0 && self.log_stalled)
@@ -114,13 +120,19 @@ impl LocalNode {
     /// What it does for the datastore.
     #[must_use]
     pub fn kind(&self) -> NodeKind {
-        if self.has_only_etcd { NodeKind::Etcd } else { NodeKind::of(self.locks.as_ref()) }
+        if self.has_only_etcd {
+            NodeKind::Etcd
+        } else {
+            NodeKind::of(self.locks.as_ref())
+        }
     }
 
     /// Whether a lock file is known to exist.
     #[must_use]
     pub fn has_lock(&self, lock: Lock) -> bool {
-        self.locks.as_ref().is_some_and(|locks| locks.contains(&lock))
+        self.locks
+            .as_ref()
+            .is_some_and(|locks| locks.contains(&lock))
     }
 }
 
@@ -139,7 +151,8 @@ pub struct Input {
     pub etcd: EtcdInput,
     /// Members whose disks cannot be seen now, and that could not write when they were last seen.
     pub last_seen_failing: BTreeSet<String>,
-    /// Why members do not answer, by address, as far as that is known. The model does not use it, and the role leaves it empty.
+    /// Why members do not answer, by address, as far as that is known. The model does not use it,
+    /// and the role leaves it empty.
     pub down_causes: BTreeMap<String, DownCause>,
     /// The workers by their names in lower case, each with its address if that is known.
     pub workers: BTreeMap<String, Option<IpAddr>>,
@@ -147,7 +160,8 @@ pub struct Input {
     pub kubernetes: Option<Kubernetes>,
     /// What the other exporters can reach.
     pub reachability: Vec<Reachability>,
-    /// Members whose stop was approved and that were not seen down since, with the time since the approval.
+    /// Members whose stop was approved and that were not seen down since, with the time since the
+    /// approval.
     pub approved_stops: BTreeMap<String, Duration>,
     /// The nodes' names.
     pub names: NodeNames,
@@ -170,8 +184,15 @@ impl Input {
 
     /// The address and last index of each log that is known.
     fn indexes(&self) -> impl Iterator<Item = (&String, u64)> {
-        let of_etcd = self.etcd.logs.iter().map(|(address, log)| (address, log.index));
-        self.disks.iter().map(|(address, disk)| (address, disk.last_index)).chain(of_etcd)
+        let of_etcd = self
+            .etcd
+            .logs
+            .iter()
+            .map(|(address, log)| (address, log.index));
+        self.disks
+            .iter()
+            .map(|(address, disk)| (address, disk.last_index))
+            .chain(of_etcd)
     }
 
     /// The last index of the longest log that is known.
@@ -180,20 +201,26 @@ impl Input {
         self.indexes().map(|(_, index)| index).max()
     }
 
-    /// How many entries the log of a member is behind the longest one; `None` if its disk is unknown, or no other is
-    /// known.
+    /// How many entries the log of a member is behind the longest one; `None` if its disk is
+    /// unknown, or no other is known.
     #[must_use]
     pub fn lag(&self, address: &str) -> Option<u64> {
-        let (_, own) = self.indexes().find(|(one, _)| *one == address).filter(|_| self.indexes().count() > 1)?;
+        let (_, own) = self
+            .indexes()
+            .find(|(one, _)| *one == address)
+            .filter(|_| self.indexes().count() > 1)?;
         Some(self.highest_index()?.saturating_sub(own))
     }
 
     /// Another member whose exporter reaches this address.
     #[must_use]
     pub fn reachable_from(&self, address: &str) -> Option<&str> {
-        let is_other =
-            |one: &&Reachability| one.observer != address && self.local.address.as_ref() != Some(&one.observer);
+        let is_other = |one: &&Reachability| {
+            one.observer != address && self.local.address.as_ref() != Some(&one.observer)
+        };
         let mut others = self.reachability.iter().filter(is_other);
-        others.find(|one| one.up.get(address) == Some(&true)).map(|one| one.observer.as_str())
+        others
+            .find(|one| one.up.get(address) == Some(&true))
+            .map(|one| one.observer.as_str())
     }
 }

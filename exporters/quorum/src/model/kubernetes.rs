@@ -18,7 +18,9 @@ pub use super::machine::Machine;
 
 /// Adds the machines, and takes back each yes while Kubernetes is not known to run on all others.
 pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {
-    let Some(kubernetes) = &input.kubernetes else { return };
+    let Some(kubernetes) = &input.kubernetes else {
+        return;
+    };
     cluster.machines = machines(cluster, input, kubernetes);
     objections::apply(cluster, input, kubernetes);
 }
@@ -34,19 +36,36 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
         agreement: None,
     };
     let has_members = input.local.kind() == NodeKind::Dqlite;
-    let of_member =
-        |member: &Member| control_plane(&member.address, input.names.name_of(&member.address), Some(member));
+    let of_member = |member: &Member| {
+        control_plane(
+            &member.address,
+            input.names.name_of(&member.address),
+            Some(member),
+        )
+    };
     let mut machines: Vec<Machine> = match has_members {
         true => cluster.view.members.iter().map(of_member).collect(),
         false => vec![control_plane("", &kubernetes.host, None)],
     };
-    let Some(nodes) = kubernetes.nodes.as_ref().ok().filter(|_| !machines.is_empty()) else { return machines };
+    let Some(nodes) = kubernetes
+        .nodes
+        .as_ref()
+        .ok()
+        .filter(|_| !machines.is_empty())
+    else {
+        return machines;
+    };
     let others = assign(&mut machines, nodes, input);
     // A member whose name is unknown may be any of the other Nodes, under another of its addresses.
     let is_unknown = |machine: &Machine| {
-        machine.node.is_none() && machine.member.as_ref().is_some_and(|member| !input.names.has_name(&member.address))
+        machine.node.is_none()
+            && machine
+                .member
+                .as_ref()
+                .is_some_and(|member| !input.names.has_name(&member.address))
     };
-    let can_compare = !has_members || cluster.view.is_authoritative() && !machines.iter().any(is_unknown);
+    let can_compare =
+        !has_members || cluster.view.is_authoritative() && !machines.iter().any(is_unknown);
     machines.extend(others.into_iter().map(|node| {
         let duty = match () {
             () if node.is_left_over(nodes) => Duty::LeftOver,
@@ -55,7 +74,15 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
             () => Duty::ControlPlane,
         };
         let (name, node) = (node.name.clone(), Some(node.clone()));
-        Machine { name, duty, member: None, node, api: None, snap: None, agreement: None }
+        Machine {
+            name,
+            duty,
+            member: None,
+            node,
+            api: None,
+            snap: None,
+            agreement: None,
+        }
     }));
     for machine in &mut machines {
         machine.agreement = match (machine.duty, &machine.node) {
@@ -68,21 +95,28 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
     machines
 }
 
-/// Gives each machine the Node with its name or address, and returns the other Nodes. A host that was renamed has two, of which
-/// one is ready.
+/// Gives each machine the Node with its name or address, and returns the other Nodes. A host that
+/// was renamed has two, of which one is ready.
 fn assign<'a>(machines: &mut [Machine], nodes: &'a [Node], input: &Input) -> Vec<&'a Node> {
     let has_name = |machine: &Machine, node: &Node| match &machine.member {
         Some(member) => input.names.matches(&node.name, member),
         None => machine.name.eq_ignore_ascii_case(&node.name),
     };
     let has_address = |machine: &Machine, node: &Node| {
-        match machine.member.as_ref().and_then(|member| host(&member.address).parse::<IpAddr>().ok()) {
+        match machine
+            .member
+            .as_ref()
+            .and_then(|member| host(&member.address).parse::<IpAddr>().ok())
+        {
             // The only member has this address until another one joins.
             Some(address) if address.is_loopback() => node.joined_control_plane(),
             address => address.is_some_and(|address| node.addresses.contains(&address)),
         }
     };
-    let mut others: Vec<&Node> = nodes.iter().filter(|node| !node.is_left_over(nodes)).collect();
+    let mut others: Vec<&Node> = nodes
+        .iter()
+        .filter(|node| !node.is_left_over(nodes))
+        .collect();
     for fits in [&has_name as &dyn Fn(&Machine, &Node) -> bool, &has_address] {
         for machine in machines.iter_mut().filter(|machine| machine.node.is_none()) {
             let found = others.iter().position(|node| fits(machine, node));

@@ -28,17 +28,30 @@ impl Machine {
     /// The version of its snap, or else of its kubelet.
     #[must_use]
     pub fn version(&self) -> Option<Version> {
-        self.snap.or_else(|| self.node.as_ref()?.version).filter(|_| self.duty != Duty::LeftOver)
+        self.snap
+            .or_else(|| self.node.as_ref()?.version)
+            .filter(|_| self.duty != Duty::LeftOver)
     }
 
-    /// The keys of the labels that contradict what it does. The control plane runs pods too, so it may be called both.
+    /// The keys of the labels that contradict what it does. The control plane runs pods too, so it
+    /// may be called both.
     #[must_use]
     pub fn wrong_labels(&self) -> Vec<&'static str> {
-        let Some(node) = &self.node else { return Vec::new() };
-        let is_called_both = node.control_plane_labels.iter().any(|key| !key.contains("microk8s"));
+        let Some(node) = &self.node else {
+            return Vec::new();
+        };
+        let is_called_both = node
+            .control_plane_labels
+            .iter()
+            .any(|key| !key.contains("microk8s"));
         let is_wrong = |key: &&str| *key == MICROK8S_WORKER || !is_called_both;
         match self.duty {
-            Duty::ControlPlane => node.worker_labels.iter().copied().filter(is_wrong).collect(),
+            Duty::ControlPlane => node
+                .worker_labels
+                .iter()
+                .copied()
+                .filter(is_wrong)
+                .collect(),
             Duty::Worker => node.control_plane_labels.clone(),
             Duty::NoMember | Duty::LeftOver => Vec::new(),
         }

@@ -1,17 +1,20 @@
-//! The state of the cluster, computed from everything that is known at one moment. Pure. Start at [`assess`].
+//! The state of the cluster, computed from everything that is known at one moment. Pure. Start at
+//! [`assess`].
 //!
 //! - [`input`]: what is known. Whoever fills it in leaves out readings that are too old.
 //! - [`node_kind`]: whether this node has a datastore at all.
 //! - [`cluster_view`]: whose member list is used, and who is the confirmed leader.
 //! - [`voter_status`]: whether a voter works, and why that may be uncertain.
-//! - [`cluster_status`]: quorum, margin, tolerable failures, and why one more failure is not survived.
+//! - [`cluster_status`]: quorum, margin, tolerable failures, and why one more failure is not
+//!   survived.
 //! - [`safe_to_stop`]: which node may be stopped.
 //! - [`etcd`]: what is different with etcd.
 //! - [`kubernetes`]: its API servers and Nodes beside the members.
 //! - [`history`]: what only time shows: elections, time without a leader, a log that does not grow.
 //!
-//! Nothing is guessed. "Yes, it may be stopped" needs voters that are verified to write. "No" needs voters that are
-//! known to have failed. Everything between is "cannot tell", so missing information never makes a stop look safer.
+//! Nothing is guessed. "Yes, it may be stopped" needs voters that are verified to write. "No" needs
+//! voters that are known to have failed. Everything between is "cannot tell", so missing
+//! information never makes a stop look safer.
 
 pub mod cluster_status;
 pub mod cluster_view;

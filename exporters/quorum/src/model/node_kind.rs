@@ -1,5 +1,6 @@
-//! What a node does for the datastore. MicroK8s keeps the data folder and the certificates of a node's earlier life, so only its
-//! lock files tell which of them are in use (MicroK8s `scripts/wrappers/join.py`, `upgrade-scripts/002-switch-to-flannel-etcd`).
+//! What a node does for the datastore. MicroK8s keeps the data folder and the certificates of a
+//! node's earlier life, so only its lock files tell which of them are in use (MicroK8s
+//! `scripts/wrappers/join.py`, `upgrade-scripts/002-switch-to-flannel-etcd`).
 
 use std::collections::BTreeSet;
 
@@ -15,12 +16,14 @@ pub enum NodeKind {
     Dqlite,
     /// It joined with `--worker`: it has neither a control plane nor a datastore.
     Worker,
-    /// It uses etcd: MicroK8s without the addon ha-cluster or with a datastore on other machines, k3s, or kubeadm.
+    /// It uses etcd: MicroK8s without the addon ha-cluster or with a datastore on other machines,
+    /// k3s, or kubeadm.
     Etcd,
 }
 
 impl NodeKind {
-    /// The kind of a node with these lock files. Without them it is taken for a member of dqlite, as MicroK8s installs it.
+    /// The kind of a node with these lock files. Without them it is taken for a member of dqlite,
+    /// as MicroK8s installs it.
     #[must_use]
     pub fn of(locks: Option<&BTreeSet<Lock>>) -> NodeKind {
         match locks {
@@ -39,7 +42,11 @@ impl NodeKind {
     /// What its datastore calls a role.
     #[must_use]
     pub fn role_word(self, role: Role) -> &'static str {
-        if self == NodeKind::Etcd && role == Role::Standby { LEARNER } else { role.word() }
+        if self == NodeKind::Etcd && role == Role::Standby {
+            LEARNER
+        } else {
+            role.word()
+        }
     }
 
     /// The certificates of MicroK8s that such a node may use.

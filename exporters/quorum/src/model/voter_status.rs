@@ -1,7 +1,8 @@
 //! Whether a voter works, and why that may be uncertain.
 //!
-//! A voter with a full disk answers every request like a healthy one; only its log on disk shows that it no longer
-//! writes. So an answer alone does not verify a voter, and a disk that nobody can read makes it uncertain, not failed.
+//! A voter with a full disk answers every request like a healthy one; only its log on disk shows
+//! that it no longer writes. So an answer alone does not verify a voter, and a disk that nobody can
+//! read makes it uncertain, not failed.
 
 use super::cluster_view::ClusterView;
 use super::input::Input;
@@ -13,8 +14,8 @@ use crate::labels::PeerFailure;
 pub enum VoterStatus {
     /// It answers, follows the leader, and its log ended at the same index as the leader's.
     Verified,
-    /// It answers, but something about it is uncertain. It counts as effective, but not as a reason to call a stop
-    /// safe.
+    /// It answers, but something about it is uncertain. It counts as effective, but not as a reason
+    /// to call a stop safe.
     Unverified(Uncertainty),
     /// It is not known whether it runs. It counts neither as effective nor as failed.
     Unknown(Uncertainty),
@@ -37,9 +38,11 @@ pub enum Uncertainty {
     LogStalled,
     /// Its disk was full, and its dqlite has not been restarted since.
     DiskWasFull,
-    /// Its log did not end where the leader's does in any of the last comparisons: it may lack the last entry.
+    /// Its log did not end where the leader's does in any of the last comparisons: it may lack the
+    /// last entry.
     NotSeenInSync,
-    /// It follows the leader but has stayed behind for half a minute: it does not acknowledge the last entry.
+    /// It follows the leader but has stayed behind for half a minute: it does not acknowledge the
+    /// last entry.
     StaysBehind,
     /// Its disk cannot be seen now, and it could not write when that was last seen.
     LastSeenFailing,
@@ -86,7 +89,8 @@ impl VoterStatus {
                 if input.is_etcd() {
                     return of_etcd(address, named, view, input);
                 }
-                uncertainty(address, named, view, input).map_or(VoterStatus::Verified, VoterStatus::Unverified)
+                uncertainty(address, named, view, input)
+                    .map_or(VoterStatus::Verified, VoterStatus::Unverified)
             }
         }
     }
@@ -121,9 +125,10 @@ impl VoterStatus {
     #[must_use]
     pub fn has_certainly_failed(&self) -> bool {
         match self {
-            VoterStatus::Failed(VoterFault::NotResponding(reason)) => {
-                !matches!(reason, PeerFailure::Timeout | PeerFailure::Unreachable | PeerFailure::Dns)
-            }
+            VoterStatus::Failed(VoterFault::NotResponding(reason)) => !matches!(
+                reason,
+                PeerFailure::Timeout | PeerFailure::Unreachable | PeerFailure::Dns
+            ),
             VoterStatus::Failed(VoterFault::CannotWrite | VoterFault::Lagging(_)) => true,
             _ => false,
         }
@@ -134,7 +139,9 @@ impl VoterStatus {
     pub fn describe(&self, node: &str, names: &NodeNames) -> Option<String> {
         match self {
             VoterStatus::Verified => None,
-            VoterStatus::Unverified(reason) | VoterStatus::Unknown(reason) => Some(reason.describe(node, names)),
+            VoterStatus::Unverified(reason) | VoterStatus::Unknown(reason) => {
+                Some(reason.describe(node, names))
+            }
             VoterStatus::Failed(fault) => Some(fault.describe(node)),
         }
     }
@@ -145,9 +152,13 @@ impl VoterFault {
     #[must_use]
     pub fn describe(&self, node: &str) -> String {
         match self {
-            VoterFault::NotResponding(reason) => format!("{node} is not responding: {}", reason.word()),
+            VoterFault::NotResponding(reason) => {
+                format!("{node} is not responding: {}", reason.word())
+            }
             VoterFault::CannotWrite => {
-                format!("{node} responds but cannot write: its disk is full or it has no open segment")
+                format!(
+                    "{node} responds but cannot write: its disk is full or it has no open segment"
+                )
             }
             VoterFault::Lagging(entries) => format!("{node} is {entries} log entries behind"),
         }
@@ -164,18 +175,31 @@ impl Uncertainty {
             Uncertainty::LeaderDiskUnknown => {
                 format!("cannot tell whether {node} is up to date, the leader's log cannot be seen")
             }
-            Uncertainty::NoOpenSegment => format!("{node} has no open segment and may not be writing"),
+            Uncertainty::NoOpenSegment => {
+                format!("{node} has no open segment and may not be writing")
+            }
             Uncertainty::LogStalled => format!("the log of {node} does not grow while others do"),
             Uncertainty::DiskWasFull => {
-                format!("the disk of {node} was full, restart MicroK8s on {node} when there is space again")
+                format!(
+                    "the disk of {node} was full, restart MicroK8s on {node} when there is space again"
+                )
             }
-            Uncertainty::NotSeenInSync => format!("{node} was not seen to have the leader's last write"),
+            Uncertainty::NotSeenInSync => {
+                format!("{node} was not seen to have the leader's last write")
+            }
             Uncertainty::StaysBehind => {
-                format!("{node} follows the leader but never has its last write, restart MicroK8s on {node}")
+                format!(
+                    "{node} follows the leader but never has its last write, restart MicroK8s on {node}"
+                )
             }
-            Uncertainty::LastSeenFailing => format!("{node} could not write when its disk was last seen"),
+            Uncertainty::LastSeenFailing => {
+                format!("{node} could not write when its disk was last seen")
+            }
             Uncertainty::ReachableFrom(other) => {
-                format!("{node} responds to {} but not to this node", names.name_of(other))
+                format!(
+                    "{node} responds to {} but not to this node",
+                    names.name_of(other)
+                )
             }
             Uncertainty::NotAsked => format!("{node} has not been asked yet"),
         }
@@ -190,7 +214,12 @@ impl Uncertainty {
     /// Whether a report of another node's exporter would resolve it.
     #[must_use]
     pub fn needs_other_exporters(&self) -> bool {
-        matches!(self, Uncertainty::DiskUnknown | Uncertainty::LeaderDiskUnknown | Uncertainty::LastSeenFailing)
+        matches!(
+            self,
+            Uncertainty::DiskUnknown
+                | Uncertainty::LeaderDiskUnknown
+                | Uncertainty::LastSeenFailing
+        )
     }
 }
 
@@ -199,27 +228,51 @@ fn disk_fault(address: &str, view: &ClusterView, input: &Input) -> Option<VoterF
     if disk.cannot_write() {
         return Some(VoterFault::CannotWrite);
     }
-    let leader_disk = view.leader.as_ref().and_then(|leader| input.disks.get(&leader.address));
-    let expected = leader_disk.map(|disk| disk.last_index).or_else(|| input.highest_index())?;
+    let leader_disk = view
+        .leader
+        .as_ref()
+        .and_then(|leader| input.disks.get(&leader.address));
+    let expected = leader_disk
+        .map(|disk| disk.last_index)
+        .or_else(|| input.highest_index())?;
     let lag = expected.saturating_sub(disk.last_index);
     (lag >= input.lag_limit).then_some(VoterFault::Lagging(lag))
 }
 
-/// The first reason for uncertainty about a voter that answers and names the leader at the address `named`.
-fn uncertainty(address: &str, named: Option<&str>, view: &ClusterView, input: &Input) -> Option<Uncertainty> {
+/// The first reason for uncertainty about a voter that answers and names the leader at the address
+/// `named`.
+fn uncertainty(
+    address: &str,
+    named: Option<&str>,
+    view: &ClusterView,
+    input: &Input,
+) -> Option<Uncertainty> {
     let disk = input.disks.get(address);
-    let is_leader = view.leader.as_ref().is_some_and(|leader| leader.address == address);
+    let is_leader = view
+        .leader
+        .as_ref()
+        .is_some_and(|leader| leader.address == address);
     if disk.is_some_and(|disk| disk.stays_behind) && !is_leader {
         return Some(Uncertainty::StaysBehind);
     }
     if input.last_seen_failing.contains(address) {
         return Some(Uncertainty::LastSeenFailing);
     }
-    if view.leader.as_ref().is_some_and(|leader| named != Some(leader.address.as_str())) {
+    if view
+        .leader
+        .as_ref()
+        .is_some_and(|leader| named != Some(leader.address.as_str()))
+    {
         return Some(Uncertainty::NotFollowing);
     }
-    let Some(disk) = disk else { return Some(Uncertainty::DiskUnknown) };
-    let Some(leader) = view.leader.as_ref().filter(|leader| input.disks.contains_key(&leader.address)) else {
+    let Some(disk) = disk else {
+        return Some(Uncertainty::DiskUnknown);
+    };
+    let Some(leader) = view
+        .leader
+        .as_ref()
+        .filter(|leader| input.disks.contains_key(&leader.address))
+    else {
         return Some(Uncertainty::LeaderDiskUnknown);
     };
     if disk.was_full {
@@ -240,13 +293,20 @@ fn of_etcd(address: &str, named: Option<&str>, view: &ClusterView, input: &Input
     let (Some(log), Some(leader)) = (logs.get(address), &view.leader) else {
         return VoterStatus::Unverified(Uncertainty::NotFollowing);
     };
-    let lag = logs.get(&leader.address).map_or(0, |of_leader| of_leader.index.saturating_sub(log.index));
+    let lag = logs
+        .get(&leader.address)
+        .map_or(0, |of_leader| of_leader.index.saturating_sub(log.index));
     if lag >= input.lag_limit || (lag > 0 && log.is_stalled) {
         return VoterStatus::Failed(VoterFault::Lagging(lag));
     }
     if named != Some(leader.address.as_str()) {
-        // Its port for the other members may be blocked, and in an idle cluster no lag would ever show that.
+        // Its port for the other members may be blocked, and in an idle cluster no lag would ever
+        // show that.
         return VoterStatus::Unknown(Uncertainty::NotFollowing);
     }
-    if log.has_read { VoterStatus::Verified } else { VoterStatus::Unverified(Uncertainty::NotSeenInSync) }
+    if log.has_read {
+        VoterStatus::Verified
+    } else {
+        VoterStatus::Unverified(Uncertainty::NotSeenInSync)
+    }
 }

@@ -17,7 +17,8 @@ pub struct Certificate {
     pub not_after: u64,
     /// Its DNS names, in their order.
     pub names: Vec<String>,
-    /// SHA-256 of its bytes as 64 lower-case hexadecimal digits, as `openssl x509 -fingerprint -sha256` prints it.
+    /// SHA-256 of its bytes as 64 lower-case hexadecimal digits, as
+    /// `openssl x509 -fingerprint -sha256` prints it.
     pub fingerprint: String,
 }
 
@@ -70,10 +71,12 @@ fn dns(name: GeneralName) -> Option<String> {
 
 fn hex(bytes: &[u8]) -> String {
     use std::fmt::Write as _;
-    bytes.iter().fold(String::with_capacity(2 * bytes.len()), |mut text, byte| {
-        let _ = write!(text, "{byte:02x}");
-        text
-    })
+    bytes
+        .iter()
+        .fold(String::with_capacity(2 * bytes.len()), |mut text, byte| {
+            let _ = write!(text, "{byte:02x}");
+            text
+        })
 }
 
 #[cfg(test)]
@@ -84,8 +87,13 @@ mod tests {
     use super::*;
 
     fn certificate(names: &[&str]) -> (rcgen::Certificate, KeyPair) {
-        let mut params =
-            CertificateParams::new(names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>()).unwrap();
+        let mut params = CertificateParams::new(
+            names
+                .iter()
+                .map(|name| (*name).to_owned())
+                .collect::<Vec<_>>(),
+        )
+        .unwrap();
         params.not_before = rcgen::date_time_ymd(2024, 1, 1);
         params.not_after = rcgen::date_time_ymd(2034, 1, 1);
         let key = KeyPair::generate().unwrap();
@@ -97,7 +105,10 @@ mod tests {
         let (issued, _) = certificate(&["host1", "127.0.0.1", "host1.local"]);
         let (der, read) = first(issued.pem().as_bytes()).unwrap();
         assert_eq!(&der, issued.der());
-        assert_eq!((read.not_before, read.not_after), (1_704_067_200, 2_019_686_400));
+        assert_eq!(
+            (read.not_before, read.not_after),
+            (1_704_067_200, 2_019_686_400)
+        );
         assert_eq!(read.names, ["host1", "host1.local"]);
         assert_eq!(
             (read.fingerprint.len(), read.fingerprint.as_str()),

@@ -1,5 +1,5 @@
-//! The kernel's counters of a control group of version 2 (Linux `Documentation/admin-guide/cgroup-v2.rst` and
-//! `Documentation/accounting/psi.rst`).
+//! The kernel's counters of a control group of version 2 (Linux
+//! `Documentation/admin-guide/cgroup-v2.rst` and `Documentation/accounting/psi.rst`).
 
 use std::time::Duration;
 
@@ -13,18 +13,23 @@ pub struct Malformed(&'static str);
 /// # Errors
 /// [`Malformed`].
 pub fn cpu(text: &str) -> Result<Duration, Malformed> {
-    let value = text.lines().find_map(|line| line.strip_prefix("usage_usec "));
+    let value = text
+        .lines()
+        .find_map(|line| line.strip_prefix("usage_usec "));
     value.and_then(microseconds).ok_or(Malformed("usage_usec"))
 }
 
-/// The time in which at least one process of the group waited for the resource: `total` in the line `some` of
-/// `cpu.pressure`, `memory.pressure` or `io.pressure`.
+/// The time in which at least one process of the group waited for the resource: `total` in the line
+/// `some` of `cpu.pressure`, `memory.pressure` or `io.pressure`.
 ///
 /// # Errors
 /// [`Malformed`].
 pub fn waited(text: &str) -> Result<Duration, Malformed> {
     let some = text.lines().find_map(|line| line.strip_prefix("some "));
-    let total = some.and_then(|some| some.split(' ').find_map(|field| field.strip_prefix("total=")));
+    let total = some.and_then(|some| {
+        some.split(' ')
+            .find_map(|field| field.strip_prefix("total="))
+    });
     total.and_then(microseconds).ok_or(Malformed("some total="))
 }
 
@@ -44,16 +49,34 @@ mod tests {
     #[test]
     fn times_are_read() {
         assert_eq!(cpu(CPU).unwrap(), Duration::from_micros(36_659_900_480));
-        assert_eq!(waited(PRESSURE).unwrap(), Duration::from_micros(260_307_593));
+        assert_eq!(
+            waited(PRESSURE).unwrap(),
+            Duration::from_micros(260_307_593)
+        );
     }
 
     #[test]
     fn a_missing_time_is_an_error() {
-        assert_eq!(cpu("user_usec 5\n").unwrap_err().to_string(), "no number of microseconds at `usage_usec`");
-        for text in ["", "usage_usec\n", "usage_usec -5\n", "usage_usec 18446744073709551616\n", "xusage_usec 5\n"] {
+        assert_eq!(
+            cpu("user_usec 5\n").unwrap_err().to_string(),
+            "no number of microseconds at `usage_usec`"
+        );
+        for text in [
+            "",
+            "usage_usec\n",
+            "usage_usec -5\n",
+            "usage_usec 18446744073709551616\n",
+            "xusage_usec 5\n",
+        ] {
             assert!(cpu(text).is_err(), "{text}");
         }
-        for text in ["", "full avg10=0.00 total=12\n", "some avg10=0.00\n", "some total=\n", "some total=1.5\n"] {
+        for text in [
+            "",
+            "full avg10=0.00 total=12\n",
+            "some avg10=0.00\n",
+            "some total=\n",
+            "some total=1.5\n",
+        ] {
             assert_eq!(waited(text), Err(Malformed("some total=")), "{text}");
         }
     }

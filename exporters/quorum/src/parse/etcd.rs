@@ -1,7 +1,8 @@
-//! etcd's gRPC API: the three requests that only read, and their responses (etcd `api/etcdserverpb/rpc.proto`, 3.4 to 3.7).
+//! etcd's gRPC API: the three requests that only read, and their responses (etcd
+//! `api/etcdserverpb/rpc.proto`, 3.4 to 3.7).
 //!
-//! The API can also return and write values, change members and clear alarms. None of that can be sent by mistake: [`Request`] has
-//! three variants, each with a fixed message.
+//! The API can also return and write values, change members and clear alarms. None of that can be
+//! sent by mistake: [`Request`] has three variants, each with a fixed message.
 
 mod endpoint;
 mod protobuf;
@@ -25,8 +26,8 @@ pub enum Request {
     Status,
     /// The members. A learner refuses it.
     MemberList,
-    /// Counts the key `health`, as a linearizable read. A member answers only after the leader has just heard from a quorum, and
-    /// it has all that was committed.
+    /// Counts the key `health`, as a linearizable read. A member answers only after the leader has
+    /// just heard from a quorum, and it has all that was committed.
     Read,
 }
 
@@ -131,12 +132,18 @@ pub fn status(body: &[u8]) -> Result<Status, Malformed> {
             (4, Value::Number(id)) => status.leader = Some(id).filter(|id| *id != 0),
             (5, Value::Number(index)) => status.index = index,
             (6, Value::Number(term)) => status.term = term,
-            (8, Value::Bytes(error)) => status.alarms.extend(alarm(&String::from_utf8_lossy(error))),
+            (8, Value::Bytes(error)) => {
+                status.alarms.extend(alarm(&String::from_utf8_lossy(error)))
+            }
             (10, Value::Number(flag)) => status.is_learner = flag != 0,
             _ => {}
         }
     }
-    if status.id == 0 { Err(Malformed::NoId) } else { Ok(status) }
+    if status.id == 0 {
+        Err(Malformed::NoId)
+    } else {
+        Ok(status)
+    }
 }
 
 /// Decodes the response to [`Request::MemberList`].
@@ -144,10 +151,12 @@ pub fn status(body: &[u8]) -> Result<Status, Malformed> {
 /// # Errors
 /// [`Malformed`].
 pub fn members(body: &[u8]) -> Result<Vec<ListedMember>, Malformed> {
-    let entries = fields(message(body)?)?.into_iter().filter_map(|field| match field {
-        (2, Value::Bytes(entry)) => Some(member(entry)),
-        _ => None,
-    });
+    let entries = fields(message(body)?)?
+        .into_iter()
+        .filter_map(|field| match field {
+            (2, Value::Bytes(entry)) => Some(member(entry)),
+            _ => None,
+        });
     entries.collect()
 }
 
@@ -163,13 +172,19 @@ fn member(entry: &[u8]) -> Result<ListedMember, Malformed> {
             _ => {}
         }
     }
-    if member.id == 0 { Err(Malformed::NoId) } else { Ok(member) }
+    if member.id == 0 {
+        Err(Malformed::NoId)
+    } else {
+        Ok(member)
+    }
 }
 
 /// The message of a body: it follows a byte for the compression, and its length.
 fn message(body: &[u8]) -> Result<&[u8], Malformed> {
     match body.split_first_chunk::<5>() {
-        Some((&[0, a, b, c, d], message)) if u32::try_from(message.len()) == Ok(u32::from_be_bytes([a, b, c, d])) => {
+        Some((&[0, a, b, c, d], message))
+            if u32::try_from(message.len()) == Ok(u32::from_be_bytes([a, b, c, d])) =>
+        {
             Ok(message)
         }
         _ => Err(Malformed::Frame),
@@ -190,13 +205,14 @@ fn ids(header: &[u8]) -> Result<(u64, u64), Malformed> {
 }
 
 fn text(bytes: &[u8]) -> Result<String, Malformed> {
-    let text =
-        std::str::from_utf8(bytes).ok().filter(|text| text.len() <= TEXT_LIMIT && !text.contains(char::is_control));
+    let text = std::str::from_utf8(bytes)
+        .ok()
+        .filter(|text| text.len() <= TEXT_LIMIT && !text.contains(char::is_control));
     text.map(str::to_owned).ok_or(Malformed::Text)
 }
 
-/// The alarm in an error such as `memberID:123 alarm:NOSPACE`. The request for the list of alarms is not used: it goes through
-/// the log, and hangs without a quorum.
+/// The alarm in an error such as `memberID:123 alarm:NOSPACE`. The request for the list of alarms
+/// is not used: it goes through the log, and hangs without a quorum.
 fn alarm(error: &str) -> Option<(Alarm, u64)> {
     let after = |key: &str| error.split_once(key)?.1.split_whitespace().next();
     let member = after("memberID:").and_then(|id| id.parse().ok());

@@ -1,7 +1,8 @@
 //! The small files that MicroK8s and go-dqlite write.
 //!
-//! The answer of a node is always better than these files: `info.yaml` keeps the role that the node had first, and
-//! `cluster.yaml` is as old as the last leader (go-dqlite `app/app.go`, MicroK8s `scripts/wrappers`).
+//! The answer of a node is always better than these files: `info.yaml` keeps the role that the node
+//! had first, and `cluster.yaml` is as old as the last leader (go-dqlite `app/app.go`, MicroK8s
+//! `scripts/wrappers`).
 
 use gjallarhorn_metrics::label_values;
 use serde::Deserialize;
@@ -66,25 +67,38 @@ pub fn info(text: &str) -> Result<Info, Malformed> {
 /// # Errors
 /// [`Malformed`].
 pub fn cluster(text: &str) -> Result<Vec<Member>, Malformed> {
-    let rows: Vec<Row> = if text.trim().is_empty() { Vec::new() } else { yaml_serde::from_str(text)? };
+    let rows: Vec<Row> = if text.trim().is_empty() {
+        Vec::new()
+    } else {
+        yaml_serde::from_str(text)?
+    };
     if rows.len() > MAX_MEMBERS {
         return Err(Malformed::TooManyMembers(rows.len()));
     }
     let member = |row: Row| {
         let role = Role::from_number(row.role).ok_or(Malformed::Role(row.role))?;
-        Ok(Member { id: row.id, address: row.address, role })
+        Ok(Member {
+            id: row.id,
+            address: row.address,
+            role,
+        })
     };
     rows.into_iter().map(member).collect()
 }
 
-/// The addresses of the API servers in a worker's `args/traefik/provider.yaml`, which MicroK8s keeps up to date.
+/// The addresses of the API servers in a worker's `args/traefik/provider.yaml`, which MicroK8s
+/// keeps up to date.
 ///
 /// # Errors
 /// [`Malformed`].
 pub fn api_servers(text: &str) -> Result<Vec<String>, Malformed> {
     let file: yaml_serde::Value = yaml_serde::from_str(text)?;
-    let servers = file["tcp"]["services"]["kube-apiserver"]["loadBalancer"]["servers"].as_sequence();
-    let addresses = servers.into_iter().flatten().filter_map(|server| server["address"].as_str());
+    let servers =
+        file["tcp"]["services"]["kube-apiserver"]["loadBalancer"]["servers"].as_sequence();
+    let addresses = servers
+        .into_iter()
+        .flatten()
+        .filter_map(|server| server["address"].as_str());
     Ok(addresses.take(MAX_MEMBERS).map(str::to_owned).collect())
 }
 
@@ -94,7 +108,8 @@ pub fn api_servers(text: &str) -> Result<Vec<String>, Malformed> {
 /// [`Malformed::NotANumber`].
 pub fn number(text: &str) -> Result<u64, Malformed> {
     let text = text.trim();
-    text.parse().map_err(|_| Malformed::NotANumber(text.chars().take(60).collect()))
+    text.parse()
+        .map_err(|_| Malformed::NotANumber(text.chars().take(60).collect()))
 }
 
 label_values! {
@@ -108,7 +123,8 @@ label_values! {
         NoDqlite = "no-k8s-dqlite",
         /// MicroK8s was stopped with `microk8s stop`.
         Stopped = "stopped.lock",
-        /// The node has less than 512 MB of memory, so MicroK8s does not start the datastore, without an error.
+        /// The node has less than 512 MB of memory, so MicroK8s does not start the datastore,
+        /// without an error.
         LowMemory = "low-memory-guard.lock",
         /// A join is in progress, or was interrupted.
         Joining = "join-in-progress",
@@ -131,22 +147,32 @@ pub fn snap_version(text: &str) -> Result<String, Malformed> {
     Ok(yaml_serde::from_str::<Snap>(text)?.version)
 }
 
-/// The data folder in `args/k8s-dqlite`, with `${SNAP_DATA}` replaced; `None` if the file does not name one.
+/// The data folder in `args/k8s-dqlite`, with `${SNAP_DATA}` replaced; `None` if the file does not
+/// name one.
 #[must_use]
 pub fn storage_dir(arguments: &str, snap_data: &str) -> Option<String> {
-    Some(flag(arguments, "--storage-dir")?.replace("${SNAP_DATA}", snap_data).replace("$SNAP_DATA", snap_data))
+    Some(
+        flag(arguments, "--storage-dir")?
+            .replace("${SNAP_DATA}", snap_data)
+            .replace("$SNAP_DATA", snap_data),
+    )
 }
 
 /// The last value of a flag in a file of the folder `args`, without quotes.
 pub(crate) fn flag<'a>(arguments: &'a str, name: &str) -> Option<&'a str> {
-    let arguments =
-        arguments.lines().filter(|line| !line.trim_start().starts_with('#')).flat_map(str::split_whitespace);
+    let arguments = arguments
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'))
+        .flat_map(str::split_whitespace);
     let mut after_flag = false;
     let mut found = None;
     for argument in arguments {
         if after_flag {
             found = Some(argument);
-        } else if let Some(value) = argument.strip_prefix(name).and_then(|rest| rest.strip_prefix('=')) {
+        } else if let Some(value) = argument
+            .strip_prefix(name)
+            .and_then(|rest| rest.strip_prefix('='))
+        {
             found = Some(value);
         }
         after_flag = argument == name;

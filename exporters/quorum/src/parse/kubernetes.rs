@@ -1,4 +1,5 @@
-//! What is read of Kubernetes: the arguments of the API server, its response to `/readyz`, the list of Nodes, and versions.
+//! What is read of Kubernetes: the arguments of the API server, its response to `/readyz`, the list
+//! of Nodes, and versions.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -55,14 +56,23 @@ impl Node {
     /// Whether MicroK8s registered it as a node of the control plane, and not as a worker.
     #[must_use]
     pub fn joined_control_plane(&self) -> bool {
-        self.control_plane_labels.contains(&MICROK8S_CONTROL_PLANE) && !self.worker_labels.contains(&MICROK8S_WORKER)
+        self.control_plane_labels.contains(&MICROK8S_CONTROL_PLANE)
+            && !self.worker_labels.contains(&MICROK8S_WORKER)
     }
 
     /// Whether its host runs under the name of another of these Nodes now.
     #[must_use]
     pub fn is_left_over(&self, all: &[Node]) -> bool {
-        let shares_address = |other: &Node| other.addresses.iter().any(|address| self.addresses.contains(address));
-        !self.is_ready && all.iter().any(|other| other.is_ready && shares_address(other))
+        let shares_address = |other: &Node| {
+            other
+                .addresses
+                .iter()
+                .any(|address| self.addresses.contains(address))
+        };
+        !self.is_ready
+            && all
+                .iter()
+                .any(|other| other.is_ready && shares_address(other))
     }
 }
 
@@ -79,8 +89,15 @@ impl Version {
     /// Reads `v1.32.3`, with or without a suffix such as `-rc.0` or `+k3s1`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Version> {
-        let (minor, patch) = text.strip_prefix("v1.")?.split(['-', '+']).next()?.split_once('.')?;
-        Some(Version { minor: minor.parse().ok()?, patch: patch.parse().ok()? })
+        let (minor, patch) = text
+            .strip_prefix("v1.")?
+            .split(['-', '+'])
+            .next()?
+            .split_once('.')?;
+        Some(Version {
+            minor: minor.parse().ok()?,
+            patch: patch.parse().ok()?,
+        })
     }
 }
 
@@ -95,15 +112,23 @@ impl std::fmt::Display for Version {
 pub fn api_address(arguments: &str) -> SocketAddr {
     let bound = flag(arguments, "--bind-address").and_then(|text| text.parse::<IpAddr>().ok());
     let port = flag(arguments, "--secure-port").and_then(|text| text.parse().ok());
-    let address = bound.filter(|address| !address.is_unspecified()).unwrap_or(Ipv4Addr::LOCALHOST.into());
+    let address = bound
+        .filter(|address| !address.is_unspecified())
+        .unwrap_or(Ipv4Addr::LOCALHOST.into());
     SocketAddr::new(address, port.unwrap_or(DEFAULT_PORT))
 }
 
 /// Why an API server is not ready, from the checks that it lists in its response to `/readyz`.
 #[must_use]
 pub fn unready(body: &[u8]) -> ApiFault {
-    let is_datastore = body.split(|byte| *byte == b'\n').any(|line| line.starts_with(b"[-]etcd"));
-    if is_datastore { ApiFault::NoDatastore } else { ApiFault::NotReady }
+    let is_datastore = body
+        .split(|byte| *byte == b'\n')
+        .any(|line| line.starts_with(b"[-]etcd"));
+    if is_datastore {
+        ApiFault::NoDatastore
+    } else {
+        ApiFault::NotReady
+    }
 }
 
 /// The Nodes in a response to `/api/v1/nodes`, sorted by name.
@@ -112,7 +137,8 @@ pub fn unready(body: &[u8]) -> ApiFault {
 /// It is no such list, or a name is not one that Kubernetes allows.
 pub fn nodes(body: &[u8]) -> Result<Vec<Node>, serde_json::Error> {
     let list: List = serde_json::from_slice(body)?;
-    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-.".contains(&byte);
+    let is_allowed =
+        |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-.".contains(&byte);
     let is_name = |name: &str| (1..=253).contains(&name.len()) && name.bytes().all(is_allowed);
     if !list.items.iter().all(|item| is_name(&item.metadata.name)) {
         return Err(serde::de::Error::custom("a Node has an invalid name"));
@@ -125,14 +151,35 @@ pub fn nodes(body: &[u8]) -> Result<Vec<Node>, serde_json::Error> {
 
 fn node(Item { metadata, status }: Item) -> Node {
     let labels = |keys: &[&'static str], roles: &[&str]| {
-        let has_role = metadata.labels.get(ROLE).is_some_and(|role| roles.contains(&role.as_str()));
-        keys.iter().copied().filter(|key| metadata.labels.contains_key(*key)).chain(has_role.then_some(ROLE)).collect()
+        let has_role = metadata
+            .labels
+            .get(ROLE)
+            .is_some_and(|role| roles.contains(&role.as_str()));
+        keys.iter()
+            .copied()
+            .filter(|key| metadata.labels.contains_key(*key))
+            .chain(has_role.then_some(ROLE))
+            .collect()
     };
-    let ready = status.conditions.iter().find(|condition| condition.kind == "Ready");
-    let since = ready.and_then(|ready| ready.last_transition_time.as_ref()?.parse::<DateTime>().ok());
-    let internal = status.addresses.iter().filter(|address| address.kind == "InternalIP");
+    let ready = status
+        .conditions
+        .iter()
+        .find(|condition| condition.kind == "Ready");
+    let since = ready.and_then(|ready| {
+        ready
+            .last_transition_time
+            .as_ref()?
+            .parse::<DateTime>()
+            .ok()
+    });
+    let internal = status
+        .addresses
+        .iter()
+        .filter(|address| address.kind == "InternalIP");
     Node {
-        addresses: internal.filter_map(|address| address.address.parse().ok()).collect(),
+        addresses: internal
+            .filter_map(|address| address.address.parse().ok())
+            .collect(),
         is_ready: ready.is_some_and(|ready| ready.status == "True"),
         since: since.map(|time| time.unix_duration().as_secs()),
         version: Version::parse(&status.node_info.kubelet_version),

@@ -1,4 +1,5 @@
-//! From bytes to values. Pure: nothing here uses a file, clock, socket or the environment, and no input makes it panic.
+//! From bytes to values. Pure: nothing here uses a file, clock, socket or the environment, and no
+//! input makes it panic.
 //!
 //! - [`wire`]: dqlite's wire protocol. [`raft`]: its log on disk. [`etcd`]: etcd's gRPC API.
 //! - [`files`]: MicroK8s' files. [`certificate`]: its certificates. [`snapd`]: snapd's response.

@@ -1,8 +1,8 @@
 //! dqlite's Raft log on disk: metadata, segments and snapshots.
 //!
-//! The wire protocol has neither term nor index. The data folder has both, even while dqlite is dead or frozen. The
-//! formats are those of dqlite `src/raft/uv_metadata.c`, `uv_segment.c`, `uv_encoding.c`, `uv_snapshot.c`: disk format
-//! 1, the same from 1.11 to 1.18.
+//! The wire protocol has neither term nor index. The data folder has both, even while dqlite is
+//! dead or frozen. The formats are those of dqlite `src/raft/uv_metadata.c`, `uv_segment.c`,
+//! `uv_encoding.c`, `uv_snapshot.c`: disk format 1, the same from 1.11 to 1.18.
 //!
 //! - [`log`]: the kind of a file by its name, and where the log ends.
 //! - [`segment`]: the entries of one segment. [`snapshot`]: the size of the database in a snapshot.
@@ -59,7 +59,11 @@ pub fn metadata(bytes: &[u8]) -> Result<Option<Metadata>, Malformed> {
     };
     match (format, version) {
         (FORMAT, 0) => Err(Malformed::NoVersion),
-        (FORMAT, _) => Ok(Some(Metadata { version, term, voted_for: (vote != 0).then_some(vote) })),
+        (FORMAT, _) => Ok(Some(Metadata {
+            version,
+            term,
+            voted_for: (vote != 0).then_some(vote),
+        })),
         (format, _) => Err(Malformed::Format(format)),
     }
 }
@@ -69,21 +73,37 @@ mod tests {
     use super::*;
 
     fn file(numbers: [u64; 4]) -> Vec<u8> {
-        numbers.iter().flat_map(|number| number.to_le_bytes()).collect()
+        numbers
+            .iter()
+            .flat_map(|number| number.to_le_bytes())
+            .collect()
     }
 
     #[test]
     fn metadata_has_term_and_vote() {
-        let voted = Metadata { version: 5, term: 3, voted_for: Some(u64::MAX) };
+        let voted = Metadata {
+            version: 5,
+            term: 3,
+            voted_for: Some(u64::MAX),
+        };
         assert_eq!(metadata(&file([1, 5, 3, u64::MAX])), Ok(Some(voted)));
-        assert_eq!(metadata(&file([1, 5, 3, 0])), Ok(Some(Metadata { voted_for: None, ..voted })));
+        assert_eq!(
+            metadata(&file([1, 5, 3, 0])),
+            Ok(Some(Metadata {
+                voted_for: None,
+                ..voted
+            }))
+        );
     }
 
     #[test]
     fn a_truncated_file_is_ignored_and_an_invalid_one_is_an_error() {
         let whole = file([1, 5, 3, 9]);
         assert!((0..32).all(|length| metadata(&whole[..length]) == Ok(None)));
-        assert_eq!(metadata(&[whole.clone(), vec![0]].concat()), Err(Malformed::Size(33)));
+        assert_eq!(
+            metadata(&[whole.clone(), vec![0]].concat()),
+            Err(Malformed::Size(33))
+        );
         assert_eq!(metadata(&file([2, 5, 3, 9])), Err(Malformed::Format(2)));
         assert_eq!(metadata(&file([1, 0, 3, 9])), Err(Malformed::NoVersion));
         assert_eq!(metadata(&[0; 40]), Err(Malformed::Size(40)));

@@ -1,11 +1,13 @@
 //! dqlite's wire protocol: the three requests that only read, and their responses.
 //!
-//! The protocol can also add, remove and promote members, transfer leadership, and dump whole databases. None of those requests
-//! can be sent by mistake, because they do not exist here: [`Request`] has three variants, and nothing else encodes a request.
+//! The protocol can also add, remove and promote members, transfer leadership, and dump whole
+//! databases. None of those requests can be sent by mistake, because they do not exist here:
+//! [`Request`] has three variants, and nothing else encodes a request.
 //!
-//! A message (dqlite `src/protocol.h`, `src/request.h`, `src/response.h`) has a head of 8 bytes: the size of the body in words
-//! of 8 bytes (u32), the type (u8), the schema (u8), 2 unused bytes. Then follows the body. Numbers are u64, all are little
-//! endian; a text ends with a zero and is padded to a whole word. This is the same from version 1.11 to 1.18.
+//! A message (dqlite `src/protocol.h`, `src/request.h`, `src/response.h`) has a head of 8 bytes:
+//! the size of the body in words of 8 bytes (u32), the type (u8), the schema (u8), 2 unused bytes.
+//! Then follows the body. Numbers are u64, all are little endian; a text ends with a zero and is
+//! padded to a whole word. This is the same from version 1.11 to 1.18.
 
 #[cfg(test)]
 mod tests;
@@ -48,7 +50,8 @@ impl Request {
         let (kind, argument) = match self {
             Request::Leader => (0, 0),
             Request::Cluster => (16, 1),
-            // With any other format the node sends two responses, and later responses no longer match their requests.
+            // With any other format the node sends two responses, and later responses no longer
+            // match their requests.
             Request::Describe => (18, 0),
         };
         let mut bytes = [0; 16];
@@ -124,7 +127,11 @@ impl Head {
         let size = u64::from(u32::from_le_bytes([a, b, c, d])) * 8;
         match usize::try_from(size) {
             Ok(0) => Err(ResponseError::Truncated),
-            Ok(body_bytes) if body_bytes <= BODY_LIMIT => Ok(Head { kind, schema, body_bytes }),
+            Ok(body_bytes) if body_bytes <= BODY_LIMIT => Ok(Head {
+                kind,
+                schema,
+                body_bytes,
+            }),
             _ => Err(ResponseError::TooLarge(size)),
         }
     }
@@ -179,17 +186,22 @@ pub struct Description {
     pub weight: u64,
 }
 
-/// The response to [`Request::Leader`]; `None` if the node knows no leader. Standbys and spares never know one.
+/// The response to [`Request::Leader`]; `None` if the node knows no leader. Standbys and spares
+/// never know one.
 ///
 /// # Errors
 /// [`ResponseError`].
 pub fn leader(head: Head, body: &[u8]) -> Result<Option<Leader>, ResponseError> {
     let mut cursor = expect(head, body, kind::SERVER)?;
-    let leader = Leader { id: cursor.number()?, address: cursor.text(ADDRESS_LIMIT)? };
+    let leader = Leader {
+        id: cursor.number()?,
+        address: cursor.text(ADDRESS_LIMIT)?,
+    };
     Ok((leader.id != 0).then_some(leader))
 }
 
-/// The response to [`Request::Cluster`]: the node's own member list, which may be old. That of a spare may be empty.
+/// The response to [`Request::Cluster`]: the node's own member list, which may be old. That of a
+/// spare may be empty.
 ///
 /// # Errors
 /// [`ResponseError`].
@@ -207,8 +219,16 @@ pub fn cluster(head: Head, body: &[u8]) -> Result<Vec<Member>, ResponseError> {
 const SMALLEST_MEMBER: u64 = 24;
 
 fn member(cursor: &mut Cursor<'_>) -> Result<Member, ResponseError> {
-    let (id, address, role) = (cursor.number()?, cursor.text(ADDRESS_LIMIT)?, cursor.number()?);
-    Ok(Member { id, address, role: Role::from_number(role).ok_or(ResponseError::UnknownRole(role))? })
+    let (id, address, role) = (
+        cursor.number()?,
+        cursor.text(ADDRESS_LIMIT)?,
+        cursor.number()?,
+    );
+    Ok(Member {
+        id,
+        address,
+        role: Role::from_number(role).ok_or(ResponseError::UnknownRole(role))?,
+    })
 }
 
 /// The response to [`Request::Describe`].
@@ -217,17 +237,26 @@ fn member(cursor: &mut Cursor<'_>) -> Result<Member, ResponseError> {
 /// [`ResponseError`].
 pub fn description(head: Head, body: &[u8]) -> Result<Description, ResponseError> {
     let mut cursor = expect(head, body, kind::METADATA)?;
-    Ok(Description { failure_domain: cursor.number()?, weight: cursor.number()? })
+    Ok(Description {
+        failure_domain: cursor.number()?,
+        weight: cursor.number()?,
+    })
 }
 
 /// The body of a response, if it has the expected type.
 fn expect(head: Head, body: &[u8], expected: u8) -> Result<Cursor<'_>, ResponseError> {
     let mut cursor = Cursor::new(body);
     match head {
-        Head { kind: kind::FAILURE, .. } => {
-            Err(ResponseError::Failure { code: cursor.number()?, message: cursor.message(MESSAGE_LIMIT) })
+        Head {
+            kind: kind::FAILURE,
+            ..
+        } => Err(ResponseError::Failure {
+            code: cursor.number()?,
+            message: cursor.message(MESSAGE_LIMIT),
+        }),
+        Head { kind: found, .. } if found != expected => {
+            Err(ResponseError::Kind { expected, found })
         }
-        Head { kind: found, .. } if found != expected => Err(ResponseError::Kind { expected, found }),
         Head { schema, .. } if schema != 0 => Err(ResponseError::Schema(schema)),
         _ => Ok(cursor),
     }
@@ -250,7 +279,10 @@ impl<'a> Cursor<'a> {
 
     /// The next number.
     fn number(&mut self) -> Result<u64, ResponseError> {
-        let (bytes, rest) = self.rest.split_first_chunk().ok_or(ResponseError::Truncated)?;
+        let (bytes, rest) = self
+            .rest
+            .split_first_chunk()
+            .ok_or(ResponseError::Truncated)?;
         self.rest = rest;
         Ok(u64::from_le_bytes(*bytes))
     }
@@ -258,9 +290,15 @@ impl<'a> Cursor<'a> {
     /// The next text of at most `limit` bytes. Its padding is skipped.
     fn text(&mut self, limit: usize) -> Result<String, ResponseError> {
         let window = self.rest.get(..=limit).unwrap_or(self.rest);
-        let end = window.iter().position(|byte| *byte == 0).ok_or(ResponseError::InvalidAddress)?;
+        let end = window
+            .iter()
+            .position(|byte| *byte == 0)
+            .ok_or(ResponseError::InvalidAddress)?;
         let (text, _) = window.split_at(end);
-        self.rest = self.rest.get((end + 1).next_multiple_of(8)..).ok_or(ResponseError::Truncated)?;
+        self.rest = self
+            .rest
+            .get((end + 1).next_multiple_of(8)..)
+            .ok_or(ResponseError::Truncated)?;
         String::from_utf8(text.to_vec()).map_err(|_| ResponseError::InvalidAddress)
     }
 
@@ -270,7 +308,13 @@ impl<'a> Cursor<'a> {
         let text = window.split(|byte| *byte == 0).next().unwrap_or_default();
         String::from_utf8_lossy(text)
             .chars()
-            .map(|character| if character.is_control() { ' ' } else { character })
+            .map(|character| {
+                if character.is_control() {
+                    ' '
+                } else {
+                    character
+                }
+            })
             .collect()
     }
 }

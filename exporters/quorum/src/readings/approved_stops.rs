@@ -1,5 +1,6 @@
-//! Stops that were approved. After a "yes" the node counts as stopped until it is seen down. Without this, three
-//! requests within seconds would approve the stop of all three nodes before the first has begun to shut down.
+//! Stops that were approved. After a "yes" the node counts as stopped until it is seen down.
+//! Without this, three requests within seconds would approve the stop of all three nodes before the
+//! first has begun to shut down.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -26,9 +27,14 @@ impl ApprovedStops {
         self.0.insert(address.to_owned(), now);
     }
 
-    /// Removes the approvals of nodes that went down or were restarted between two rounds of probes, and those that
-    /// expired.
-    pub(super) fn remove_stopped(&mut self, now: Timestamp, previous: &[ProbeResult], current: &[ProbeResult]) {
+    /// Removes the approvals of nodes that went down or were restarted between two rounds of
+    /// probes, and those that expired.
+    pub(super) fn remove_stopped(
+        &mut self,
+        now: Timestamp,
+        previous: &[ProbeResult],
+        current: &[ProbeResult],
+    ) {
         self.0.retain(|address, at| {
             let before = previous.iter().find(|result| result.address == *address);
             let after = current.iter().find(|result| result.address == *address);
@@ -38,7 +44,10 @@ impl ApprovedStops {
 
     /// The approvals that have not expired at `now`, each with its age.
     pub(crate) fn current(&self, now: Timestamp) -> impl Iterator<Item = (&str, Duration)> {
-        let ages = self.0.iter().map(move |(address, at)| (address.as_str(), now.since(*at)));
+        let ages = self
+            .0
+            .iter()
+            .map(move |(address, at)| (address.as_str(), now.since(*at)));
         ages.filter(|(_, age)| *age < EXPIRES)
     }
 
@@ -48,12 +57,16 @@ impl ApprovedStops {
     }
 }
 
-/// Whether a node was stopped between two probes: it refuses connections, did not answer twice, or needed a new
-/// connection. A single timeout may be a lost packet.
+/// Whether a node was stopped between two probes: it refuses connections, did not answer twice, or
+/// needed a new connection. A single timeout may be a lost packet.
 fn has_stopped(before: Option<&ProbeResult>, after: &ProbeResult) -> bool {
     match &after.outcome {
-        Ok(peer) => peer.connect_times.is_some() && before.is_some_and(|before| before.outcome.is_ok()),
+        Ok(peer) => {
+            peer.connect_times.is_some() && before.is_some_and(|before| before.outcome.is_ok())
+        }
         Err(error) if matches!(error.kind, PeerFailure::Refused | PeerFailure::Reset) => true,
-        Err(_) => before.is_some_and(|before| before.outcome.is_err() && before.probed != after.probed),
+        Err(_) => {
+            before.is_some_and(|before| before.outcome.is_err() && before.probed != after.probed)
+        }
     }
 }

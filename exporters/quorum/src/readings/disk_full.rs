@@ -1,8 +1,9 @@
-//! Whether this node's disk was full since its dqlite was started. Such a voter may follow the leader again once there
-//! is space, but still not store its last entries until dqlite is restarted. So a full disk is remembered until then.
+//! Whether this node's disk was full since its dqlite was started. Such a voter may follow the
+//! leader again once there is space, but still not store its last entries until dqlite is
+//! restarted. So a full disk is remembered until then.
 //!
-//! A missing open segment proves nothing by itself: dqlite closes its segments when it is stopped, and a spare, or a
-//! voter that waits for a quorum, has none.
+//! A missing open segment proves nothing by itself: dqlite closes its segments when it is stopped,
+//! and a spare, or a voter that waits for a quorum, has none.
 
 use std::time::Duration;
 
@@ -23,7 +24,8 @@ pub(super) struct DiskFull {
     was_full: bool,
     /// A reading since the last round of probes found no space.
     had_no_space: bool,
-    /// The last probe timed out. dqlite may still be running, so a new connection is no proof of a restart.
+    /// The last probe timed out. dqlite may still be running, so a new connection is no proof of a
+    /// restart.
     timed_out: bool,
     /// Since when dqlite receives the log.
     receives_log_since: Option<Timestamp>,
@@ -49,16 +51,23 @@ impl Contact {
         match outcome {
             Ok(peer) if peer.connect_times.is_none() => Contact::SameConnection,
             Ok(_) => Contact::NewConnection,
-            Err(error) if matches!(error.kind, PeerFailure::Refused | PeerFailure::Reset) => Contact::Stopped,
+            Err(error) if matches!(error.kind, PeerFailure::Refused | PeerFailure::Reset) => {
+                Contact::Stopped
+            }
             Err(_) => Contact::TimedOut,
         }
     }
 }
 
 impl DiskFull {
-    /// What an earlier run saved. dqlite may not have been restarted since, so the first new connection proves nothing.
+    /// What an earlier run saved. dqlite may not have been restarted since, so the first new
+    /// connection proves nothing.
     pub(super) fn restored(was_full: bool) -> DiskFull {
-        DiskFull { was_full, timed_out: true, ..DiskFull::default() }
+        DiskFull {
+            was_full,
+            timed_out: true,
+            ..DiskFull::default()
+        }
     }
 
     /// Whether the disk is full, or was since dqlite was last started.
@@ -66,13 +75,14 @@ impl DiskFull {
         self.was_full || (self.had_no_space && self.receives_log_since.is_some())
     }
 
-    /// Adds a reading of the free space. Each one counts, because there may be space again before the next round.
+    /// Adds a reading of the free space. Each one counts, because there may be space again before
+    /// the next round.
     pub(super) fn add_free_space(&mut self, free_bytes: Option<u64>) {
         self.had_no_space |= !has_space_for_segment(free_bytes);
     }
 
-    /// Adds a round of probes: how this node's dqlite was reached, whether it receives the log, and its disk with the
-    /// time of that reading.
+    /// Adds a round of probes: how this node's dqlite was reached, whether it receives the log, and
+    /// its disk with the time of that reading.
     pub(super) fn add_round(
         &mut self,
         now: Timestamp,
@@ -80,18 +90,26 @@ impl DiskFull {
         receives_log: bool,
         disk: Option<(Timestamp, &Disk)>,
     ) {
-        // A restart since the last round does not clear this: the disk may have become full after it.
+        // A restart since the last round does not clear this: the disk may have become full after
+        // it.
         let had_no_space = std::mem::take(&mut self.had_no_space);
         if contact == Contact::Stopped || (contact == Contact::NewConnection && !self.timed_out) {
             *self = DiskFull::default();
         }
         self.timed_out = contact == Contact::TimedOut;
-        self.receives_log_since = self.receives_log_since.or(Some(now)).filter(|_| receives_log);
+        self.receives_log_since = self
+            .receives_log_since
+            .or(Some(now))
+            .filter(|_| receives_log);
         let since = self.receives_log_since;
-        let has_segments = |taken: Timestamp| since.is_some_and(|since| taken.since(since) >= SEGMENTS_CREATED);
-        let is_failing = disk.is_some_and(|(taken, disk)| has_segments(taken) && disk.cannot_write());
+        let has_segments =
+            |taken: Timestamp| since.is_some_and(|since| taken.since(since) >= SEGMENTS_CREATED);
+        let is_failing =
+            disk.is_some_and(|(taken, disk)| has_segments(taken) && disk.cannot_write());
         self.cannot_write_since = self.cannot_write_since.or(Some(now)).filter(|_| is_failing);
-        let no_snapshot = self.cannot_write_since.is_some_and(|since| now.since(since) >= SNAPSHOT);
+        let no_snapshot = self
+            .cannot_write_since
+            .is_some_and(|since| now.since(since) >= SNAPSHOT);
         self.was_full |= no_snapshot || (had_no_space && receives_log);
     }
 }
@@ -109,14 +127,22 @@ mod tests {
         in_sync_with: None,
         stays_behind: false,
     };
-    const FULL: Disk = Disk { free_bytes: Some(0), ..HEALTHY };
-    const NO_SEGMENT: Disk = Disk { open_segments: 0, log_stalled: true, ..HEALTHY };
+    const FULL: Disk = Disk {
+        free_bytes: Some(0),
+        ..HEALTHY
+    };
+    const NO_SEGMENT: Disk = Disk {
+        open_segments: 0,
+        log_stalled: true,
+        ..HEALTHY
+    };
 
     fn at(seconds: u64) -> Timestamp {
         Timestamp::at(Duration::from_secs(seconds), Duration::from_secs(seconds))
     }
 
-    /// Adds a round every three seconds, each with a new reading of the disk. Returns `was_full` after each.
+    /// Adds a round every three seconds, each with a new reading of the disk. Returns `was_full`
+    /// after each.
     fn after(rounds: &[(Contact, bool, Disk)]) -> Vec<bool> {
         let mut state = DiskFull::default();
         let round = |(number, (contact, receives_log, disk)): (usize, &(Contact, bool, Disk))| {
@@ -152,13 +178,21 @@ mod tests {
 
     #[test]
     fn a_disk_that_is_full_right_after_a_restart_is_remembered() {
-        let rounds = [(Stopped, true, NO_SEGMENT), (NewConnection, true, FULL), (SameConnection, true, HEALTHY)];
+        let rounds = [
+            (Stopped, true, NO_SEGMENT),
+            (NewConnection, true, FULL),
+            (SameConnection, true, HEALTHY),
+        ];
         assert_eq!(after(&rounds), [false, true, true]);
     }
 
     #[test]
     fn a_disk_that_is_freed_while_dqlite_is_stopped_is_not_remembered() {
-        let rounds = [(SameConnection, true, FULL), (Stopped, true, FULL), (NewConnection, true, HEALTHY)];
+        let rounds = [
+            (SameConnection, true, FULL),
+            (Stopped, true, FULL),
+            (NewConnection, true, HEALTHY),
+        ];
         assert_eq!(after(&rounds), [true, true, false]);
     }
 
@@ -178,8 +212,12 @@ mod tests {
     #[test]
     fn a_full_disk_is_remembered_over_a_restart_of_the_exporter() {
         let mut state = DiskFull::restored(true);
-        let rounds =
-            [(0, NewConnection, true), (3, SameConnection, true), (6, Stopped, false), (9, NewConnection, false)];
+        let rounds = [
+            (0, NewConnection, true),
+            (3, SameConnection, true),
+            (6, Stopped, false),
+            (9, NewConnection, false),
+        ];
         for (second, contact, expected) in rounds {
             state.add_round(at(second), contact, true, Some((at(second), &HEALTHY)));
             assert_eq!(state.was_full(), expected, "{second} s");
@@ -204,13 +242,16 @@ mod tests {
         let rounds = [
             vec![(NewConnection, false, NO_SEGMENT)],
             waiting,
-            vec![(SameConnection, true, NO_SEGMENT), (SameConnection, true, HEALTHY)],
+            vec![
+                (SameConnection, true, NO_SEGMENT),
+                (SameConnection, true, HEALTHY),
+            ],
         ];
         assert!(after(&rounds.concat()).iter().all(|was_full| !was_full));
     }
 
-    /// A voter that installs a snapshot has no open segment for a while. One whose disk refuses new files never gets
-    /// one.
+    /// A voter that installs a snapshot has no open segment for a while. One whose disk refuses new
+    /// files never gets one.
     #[test]
     fn no_open_segment_for_half_a_minute_counts_as_a_full_disk() {
         let rounds = |without_segment| {

@@ -22,7 +22,11 @@ pub(crate) enum Cause {
 
 impl Cause {
     fn of_word(word: &str) -> Option<Self> {
-        if word == FILES_DAMAGED { Some(Self::Damaged(None)) } else { DownCause::of_word(word).map(Self::Other) }
+        if word == FILES_DAMAGED {
+            Some(Self::Damaged(None))
+        } else {
+            DownCause::of_word(word).map(Self::Other)
+        }
     }
 
     pub(crate) fn word(&self) -> &'static str {
@@ -37,7 +41,9 @@ impl Cause {
         match self {
             Self::Damaged(file) => format!(
                 "the files of {node} are damaged{}; let it leave and join again, but only while the others have a quorum",
-                file.as_ref().map(|file| format!(" ({file})")).unwrap_or_default()
+                file.as_ref()
+                    .map(|file| format!(" ({file})"))
+                    .unwrap_or_default()
             ),
             Self::Other(cause) => cause.describe(node),
         }
@@ -54,16 +60,24 @@ impl Readings {
     /// Whether this node's dqlite answered the last probe; `None` if it was not probed.
     pub(crate) fn own_answer(&self) -> Option<Result<(), PeerFailure>> {
         let own = self.own_address()?;
-        let result = self.probes.as_ref()?.value.iter().find(|result| result.address == own)?;
+        let result = self
+            .probes
+            .as_ref()?
+            .value
+            .iter()
+            .find(|result| result.address == own)?;
         Some(super::model_input::peer(result).answer.map(drop))
     }
 
-    /// What keeps this node's dqlite from answering; `None` if it answers, or if nothing is known that would.
+    /// What keeps this node's dqlite from answering; `None` if it answers, or if nothing is known
+    /// that would.
     pub(super) fn own_down_cause(&self, now: Timestamp, config: &Config) -> Option<Cause> {
         let files = current(self.files.as_ref(), now, config.files_interval.get())?;
         let probes = current(self.probes.as_ref(), now, config.interval.get())?;
         let own = self.own_address()?;
-        let is_down = probes.iter().any(|result| result.address == own && result.outcome.is_err());
+        let is_down = probes
+            .iter()
+            .any(|result| result.address == own && result.outcome.is_err());
         if !is_down {
             return None;
         }
@@ -71,7 +85,11 @@ impl Readings {
         let store = current(self.store.as_ref(), now, config.disk_interval.get());
         let free = store.and_then(|store| Some(store.space.as_ref().ok()?.free_for_root));
         let has_lock = |lock| matches!(&files.locks, Ok(locks) if locks.contains(&lock));
-        let has_expired = match files.certificates.iter().find(|(file, _)| *file == "cluster.crt") {
+        let has_expired = match files
+            .certificates
+            .iter()
+            .find(|(file, _)| *file == "cluster.crt")
+        {
             Some((_, Ok(certificate))) => certificate.not_after < now.unix.as_secs(),
             _ => false,
         };
@@ -84,7 +102,8 @@ impl Readings {
             DownCause::Stopped => has_lock(Lock::Stopped),
         });
         match (cause, store.and(self.damaged_file.clone())) {
-            // A start would not help. Every other cause has to be removed before the node can join again.
+            // A start would not help. Every other cause has to be removed before the node can join
+            // again.
             (None | Some(DownCause::Stopped), Some(file)) => Some(Cause::Damaged(Some(file))),
             (cause, _) => cause.map(Cause::Other),
         }
@@ -92,9 +111,14 @@ impl Readings {
 
     /// The causes that this and the other exporters know, by address.
     pub(super) fn down_causes(&self, now: Timestamp, config: &Config) -> BTreeMap<String, Cause> {
-        let reported = self
-            .current_reports(now, config)
-            .filter_map(|(report, _)| Some((report.address.clone()?, Cause::of_word(report.down_cause.as_deref()?)?)));
-        reported.chain(self.own_address().zip(self.own_down_cause(now, config))).collect()
+        let reported = self.current_reports(now, config).filter_map(|(report, _)| {
+            Some((
+                report.address.clone()?,
+                Cause::of_word(report.down_cause.as_deref()?)?,
+            ))
+        });
+        reported
+            .chain(self.own_address().zip(self.own_down_cause(now, config)))
+            .collect()
     }
 }

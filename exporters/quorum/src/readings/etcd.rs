@@ -40,36 +40,67 @@ impl EtcdReadings {
 
 impl Readings {
     /// Stores a round of probes. `own` is the address of the member on this host.
-    pub(crate) fn add_etcd_round(&mut self, now: Timestamp, round: Round, own: Option<String>, config: &Config) {
+    pub(crate) fn add_etcd_round(
+        &mut self,
+        now: Timestamp,
+        round: Round,
+        own: Option<String>,
+        config: &Config,
+    ) {
         for member in &round.members {
             // What the exporter on its host reports is better than a member's name.
             if !self.host_names.has_name(&member.endpoint.address()) {
-                self.host_names.set(&member.endpoint.address(), &member.host);
+                self.host_names
+                    .set(&member.endpoint.address(), &member.host);
             }
         }
-        (self.etcd.members, self.etcd.statuses, self.etcd.own) = (round.members, round.statuses, own);
+        (self.etcd.members, self.etcd.statuses, self.etcd.own) =
+            (round.members, round.statuses, own);
         self.etcd.have_read = round.have_read;
         self.add_probes(now, round.results, config);
     }
 
     /// Drops what is known of etcd: this node does not use it.
     pub(crate) fn forget_etcd(&mut self) {
-        self.etcd = EtcdReadings { is_without_microk8s: self.etcd.is_without_microk8s, ..EtcdReadings::default() };
+        self.etcd = EtcdReadings {
+            is_without_microk8s: self.etcd.is_without_microk8s,
+            ..EtcdReadings::default()
+        };
     }
 
-    /// The logs and alarms of the round of probes at `taken`. All members have the same alarms, but one that is behind has old ones.
+    /// The logs and alarms of the round of probes at `taken`. All members have the same alarms, but
+    /// one that is behind has old ones.
     pub(super) fn etcd_input(&self, taken: Timestamp) -> EtcdInput {
-        let EtcdReadings { statuses, members, have_read, .. } = &self.etcd;
+        let EtcdReadings {
+            statuses,
+            members,
+            have_read,
+            ..
+        } = &self.etcd;
         let log = |address: &String, status: &Status| Log {
             has_read: have_read.contains(address),
             index: status.index,
             is_stalled: self.history.is_stalled(status.index, taken),
         };
-        let address = |id| members.iter().find(|member| member.id == id).map(|member| member.endpoint.address());
-        let newest = statuses.values().max_by_key(|status| (status.index, status.alarms.len()));
+        let address = |id| {
+            members
+                .iter()
+                .find(|member| member.id == id)
+                .map(|member| member.endpoint.address())
+        };
+        let newest = statuses
+            .values()
+            .max_by_key(|status| (status.index, status.alarms.len()));
         EtcdInput {
-            logs: statuses.iter().map(|(address, status)| (address.clone(), log(address, status))).collect(),
-            alarms: newest.iter().flat_map(|status| &status.alarms).map(|(alarm, id)| (*alarm, address(*id))).collect(),
+            logs: statuses
+                .iter()
+                .map(|(address, status)| (address.clone(), log(address, status)))
+                .collect(),
+            alarms: newest
+                .iter()
+                .flat_map(|status| &status.alarms)
+                .map(|(alarm, id)| (*alarm, address(*id)))
+                .collect(),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! What the API servers said last, and what only time shows: an API server that has just started, a worker that is being stopped.
+//! What the API servers said last, and what only time shows: an API server that has just started, a
+//! worker that is being stopped.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -17,7 +18,8 @@ use crate::source::kubernetes::{Answer, Responses};
 
 /// How often the API servers are asked.
 pub(crate) const KUBERNETES_INTERVAL: Duration = Duration::from_secs(15);
-/// After this long, the condition of a Node is from its new kubelet, and a service that fails at its start has failed again.
+/// After this long, the condition of a Node is from its new kubelet, and a service that fails at
+/// its start has failed again.
 const STARTING: Duration = Duration::from_secs(60);
 /// A worker that has not changed this long after a yes was not stopped.
 const APPROVAL_EXPIRES: Duration = Duration::from_secs(300);
@@ -45,7 +47,8 @@ impl KubernetesReadings {
     /// Stores a round.
     pub(crate) fn add(&mut self, now: Timestamp, round: Result<&Responses, &Failure>) {
         let servers = round.map_or(&[][..], |responses| &responses.servers);
-        self.restarted.retain(|member, _| servers.iter().any(|(one, _)| one == member));
+        self.restarted
+            .retain(|member, _| servers.iter().any(|(one, _)| one == member));
         self.expired.clear();
         let mut states = BTreeMap::new();
         for (member, readiness) in servers {
@@ -60,16 +63,27 @@ impl KubernetesReadings {
             };
             states.insert(member.clone(), state);
         }
-        self.servers = Some(Reading { taken: now, value: states });
+        self.servers = Some(Reading {
+            taken: now,
+            value: states,
+        });
         self.no_nodes = match round.map(|responses| &responses.nodes) {
             Ok(Some(Ok(nodes))) => {
-                self.stopping.retain(|_, (at, node)| now.since(*at) < APPROVAL_EXPIRES && nodes.contains(node));
-                self.nodes = Some(Reading { taken: now, value: nodes.clone() });
+                self.stopping.retain(|_, (at, node)| {
+                    now.since(*at) < APPROVAL_EXPIRES && nodes.contains(node)
+                });
+                self.nodes = Some(Reading {
+                    taken: now,
+                    value: nodes.clone(),
+                });
                 None
             }
             Ok(Some(Err(failure))) => Some(chain(failure)),
             Ok(None) => Some("no API server is ready".to_owned()),
-            Err(failure) => Some(format!("{}; `quorum: {{kubernetes: false}}` turns this check off", chain(failure))),
+            Err(failure) => Some(format!(
+                "{}; `quorum: {{kubernetes: false}}` turns this check off",
+                chain(failure)
+            )),
         };
     }
 
@@ -80,7 +94,11 @@ impl KubernetesReadings {
             }
             return ApiState::Faulty(fault);
         }
-        match self.restarted.get_mut(member).map(|since| now.since(*since.get_or_insert(now))) {
+        match self
+            .restarted
+            .get_mut(member)
+            .map(|since| now.since(*since.get_or_insert(now)))
+        {
             Some(time) if time < STARTING => ApiState::JustStarted,
             _ => ApiState::Ready,
         }
@@ -91,7 +109,8 @@ impl KubernetesReadings {
         self.servers.as_ref().map(|reading| reading.taken)
     }
 
-    /// Notes a yes for a worker. It counts as stopping until its Node shows a new version, a new boot or another condition.
+    /// Notes a yes for a worker. It counts as stopping until its Node shows a new version, a new
+    /// boot or another condition.
     pub(super) fn approve_stop(&mut self, name: &str, now: Timestamp) {
         let mut nodes = self.nodes.iter().flat_map(|reading| &reading.value);
         if let Some(node) = nodes.find(|node| node.name == name && node.is_ready) {
@@ -101,9 +120,14 @@ impl KubernetesReadings {
 
     /// The Nodes that did not join the control plane, with their addresses.
     pub(super) fn workers(&self, now: Timestamp) -> impl Iterator<Item = (String, Option<IpAddr>)> {
-        let list = self.nodes.as_ref().filter(|reading| now.since(reading.taken) < WORKERS_REMEMBERED);
+        let list = self
+            .nodes
+            .as_ref()
+            .filter(|reading| now.since(reading.taken) < WORKERS_REMEMBERED);
         let nodes = list.map_or(&[][..], |reading| &reading.value);
-        let workers = nodes.iter().filter(|node| !node.joined_control_plane() && !node.is_left_over(nodes));
+        let workers = nodes
+            .iter()
+            .filter(|node| !node.joined_control_plane() && !node.is_left_over(nodes));
         workers.map(|node| (node.name.clone(), node.addresses.first().copied()))
     }
 }
@@ -116,24 +140,45 @@ impl Readings {
 
     /// Whether `args/kube-apiserver` may exist. A worker keeps it.
     pub(crate) fn has_api_arguments(&self) -> bool {
-        let arguments = self.files.as_ref().map(|reading| &reading.value.api_address);
-        arguments.is_some_and(|read| !read.as_ref().is_err_and(|failure| failure.kind == FailureKind::Absent))
+        let arguments = self
+            .files
+            .as_ref()
+            .map(|reading| &reading.value.api_address);
+        arguments.is_some_and(|read| {
+            !read
+                .as_ref()
+                .is_err_and(|failure| failure.kind == FailureKind::Absent)
+        })
     }
 
-    /// The addresses of the members, each with whether it did not answer the last probe. Before the first one, those of
-    /// `cluster.yaml`.
+    /// The addresses of the members, each with whether it did not answer the last probe. Before the
+    /// first one, those of `cluster.yaml`.
     pub(crate) fn member_addresses(&self) -> Vec<(String, bool)> {
-        let file = self.files.as_ref().and_then(|reading| reading.value.cluster_yaml.as_ref().ok());
-        let listed = file.filter(|_| self.members.is_empty()).into_iter().flat_map(|file| &file.members);
+        let file = self
+            .files
+            .as_ref()
+            .and_then(|reading| reading.value.cluster_yaml.as_ref().ok());
+        let listed = file
+            .filter(|_| self.members.is_empty())
+            .into_iter()
+            .flat_map(|file| &file.members);
         let results = || self.probes.iter().flat_map(|reading| &reading.value);
-        let is_silent = |address: &String| results().any(|one| one.address == *address && one.outcome.is_err());
-        let addresses = self.members.iter().chain(listed.map(|member| &member.address));
-        addresses.map(|address| (address.clone(), is_silent(address))).collect()
+        let is_silent =
+            |address: &String| results().any(|one| one.address == *address && one.outcome.is_err());
+        let addresses = self
+            .members
+            .iter()
+            .chain(listed.map(|member| &member.address));
+        addresses
+            .map(|address| (address.clone(), is_silent(address)))
+            .collect()
     }
 
     /// The address of this node's member of dqlite; empty without one.
     pub(crate) fn own_member(&self) -> String {
-        self.own_address().filter(|_| self.kind() == NodeKind::Dqlite).unwrap_or_default()
+        self.own_address()
+            .filter(|_| self.kind() == NodeKind::Dqlite)
+            .unwrap_or_default()
     }
 
     /// The version of this node's snap.
@@ -143,22 +188,36 @@ impl Readings {
 
     /// What is known of Kubernetes at `now`; `None` if it is not asked.
     pub(super) fn kubernetes_input(&self, now: Timestamp, config: &Config) -> Option<Kubernetes> {
-        let files = &self.files.as_ref().filter(|_| self.asks_kubernetes(config))?.value;
+        let files = &self
+            .files
+            .as_ref()
+            .filter(|_| self.asks_kubernetes(config))?
+            .value;
         let own = &self.kubernetes;
-        let servers = own.servers.as_ref().filter(|reading| reading.is_current(now, KUBERNETES_INTERVAL));
+        let servers = own
+            .servers
+            .as_ref()
+            .filter(|reading| reading.is_current(now, KUBERNETES_INTERVAL));
         let nodes = match (servers, &own.no_nodes, &own.nodes) {
             (Some(_), Some(why), _) => Err(why.clone()),
             (Some(_), None, Some(nodes)) => Ok(nodes.value.clone()),
             _ => Err("it has not been asked lately; ask again in half a minute".to_owned()),
         };
         let reported = self.current_reports(now, config);
-        let reported = reported.filter_map(|(report, _)| Some((report.address.clone()?, report.snap.as_deref()?)));
-        let here = self.snap_version().map(|version| (self.own_member(), version));
-        let snaps = reported.chain(here).filter_map(|(address, text)| Some((address, Version::parse(text)?)));
+        let reported = reported
+            .filter_map(|(report, _)| Some((report.address.clone()?, report.snap.as_deref()?)));
+        let here = self
+            .snap_version()
+            .map(|version| (self.own_member(), version));
+        let snaps = reported
+            .chain(here)
+            .filter_map(|(address, text)| Some((address, Version::parse(text)?)));
         Some(Kubernetes {
             now: now.unix.as_secs(),
             host: files.host.as_ref().cloned().unwrap_or_default(),
-            servers: servers.map(|reading| reading.value.clone()).unwrap_or_default(),
+            servers: servers
+                .map(|reading| reading.value.clone())
+                .unwrap_or_default(),
             nodes,
             snaps: snaps.collect(),
             stopping: own.stopping.keys().cloned().collect(),

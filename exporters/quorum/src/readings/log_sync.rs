@@ -1,20 +1,23 @@
 //! Whether this node's log ends where the leader's does.
 //!
-//! A voter whose disk was full for a second may follow the leader from then on and always stay a few entries behind
-//! (libdqlite 1.11.1). Its log grows like all others, but it never acknowledges the last entry, so it does not help the
-//! quorum. While a cluster writes, only two readings in the right order show this: first the log here, then the
-//! leader's. If both end at the same index, nothing was missing here.
+//! A voter whose disk was full for a second may follow the leader from then on and always stay a
+//! few entries behind (libdqlite 1.11.1). Its log grows like all others, but it never acknowledges
+//! the last entry, so it does not help the quorum. While a cluster writes, only two readings in the
+//! right order show this: first the log here, then the leader's. If both end at the same index,
+//! nothing was missing here.
 
 use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
 
-/// After this many comparisons in a row without a match the voter does not count: half a minute at the default
-/// interval. A healthy voter misses a few while the cluster writes a lot.
+/// After this many comparisons in a row without a match the voter does not count: half a minute at
+/// the default interval. A healthy voter misses a few while the cluster writes a lot.
 const MAX_MISSES: u32 = 10;
-/// A miss counts only this long after the last one. Each `safe-to-stop` adds a comparison, and many of them in a row prove nothing.
+/// A miss counts only this long after the last one. Each `safe-to-stop` adds a comparison, and many
+/// of them in a row prove nothing.
 const MISS_SPACING: Duration = Duration::from_secs(2);
-/// If the leader wrote more entries than this since the last comparison, even a healthy voter may be behind every time.
+/// If the leader wrote more entries than this since the last comparison, even a healthy voter may
+/// be behind every time.
 const BUSY: u64 = 100;
 
 /// The result of the comparisons.
@@ -33,11 +36,20 @@ pub(super) struct LogSync {
 impl LogSync {
     /// Notes who leads. A match with the log of another leader proves nothing.
     pub(super) fn set_leader(&mut self, leader: Option<u64>) {
-        self.last_in_sync = self.last_in_sync.filter(|(known, _)| Some(*known) == leader);
+        self.last_in_sync = self
+            .last_in_sync
+            .filter(|(known, _)| Some(*known) == leader);
     }
 
-    /// Adds a comparison at `at`: the last index of the log here, and that of the leader's log, which was read later.
-    pub(super) fn compare(&mut self, at: Timestamp, leader: u64, own_index: u64, leader_index: u64) {
+    /// Adds a comparison at `at`: the last index of the log here, and that of the leader's log,
+    /// which was read later.
+    pub(super) fn compare(
+        &mut self,
+        at: Timestamp,
+        leader: u64,
+        own_index: u64,
+        leader_index: u64,
+    ) {
         let previous = self.last_comparison.replace((at, leader_index));
         if previous.is_some_and(|(previous, _)| previous == at) {
             return;
@@ -46,7 +58,9 @@ impl LogSync {
             self.last_in_sync = Some((leader, at));
             self.misses = 0;
         } else if previous.is_none_or(|(_, previous)| leader_index.saturating_sub(previous) <= BUSY)
-            && self.last_miss.is_none_or(|last| at.since(last) >= MISS_SPACING)
+            && self
+                .last_miss
+                .is_none_or(|last| at.since(last) >= MISS_SPACING)
         {
             self.last_miss = Some(at);
             self.misses = self.misses.saturating_add(1);
@@ -75,7 +89,8 @@ mod tests {
     }
 
     proptest! {
-        /// Such a voter lacks the last 3 or 4 entries, however much is written and whenever the logs are compared.
+        /// Such a voter lacks the last 3 or 4 entries, however much is written and whenever the
+        /// logs are compared.
         #[test]
         fn a_log_that_always_lacks_the_last_entries_stays_behind(
             rounds in prop::collection::vec((0..50_u64, 0..50_u64, 3..=4_u64), 10..40),

@@ -1,4 +1,5 @@
-//! The longest round-trip time of each peer in the last minute, so that a spike between two scrapes is not lost.
+//! The longest round-trip time of each peer in the last minute, so that a spike between two scrapes
+//! is not lost.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -14,7 +15,10 @@ pub(crate) struct MaxRtt(BTreeMap<String, VecDeque<(Timestamp, Duration)>>);
 impl MaxRtt {
     /// Adds the time of a request.
     pub(crate) fn add(&mut self, peer: &str, now: Timestamp, rtt: Duration) {
-        self.0.entry(peer.to_owned()).or_default().push_back((now, rtt));
+        self.0
+            .entry(peer.to_owned())
+            .or_default()
+            .push_back((now, rtt));
     }
 
     /// Removes what is older than a minute.

@@ -27,12 +27,18 @@ impl Workers {
 
     /// The workers that are known at `now`, with their addresses.
     pub(super) fn current(&self, now: Timestamp) -> impl Iterator<Item = (String, Option<IpAddr>)> {
-        let current = self.0.iter().filter(move |(_, (_, seen))| now.since(*seen) < REMEMBERED);
+        let current = self
+            .0
+            .iter()
+            .filter(move |(_, (_, seen))| now.since(*seen) < REMEMBERED);
         current.map(|(name, (address, _))| (name.clone(), Some(*address)))
     }
 }
 
 /// Whether the text can be the name of a host. Such a name needs no escapes in a URL.
 pub(crate) fn is_host_name(text: &str) -> bool {
-    (1..=64).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte))
+    (1..=64).contains(&text.len())
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte))
 }

@@ -9,7 +9,8 @@ use serde::Serialize;
 use crate::model::{NodeKind, SafeToStop, StopAdvice};
 use crate::readings::Assessment;
 
-/// The path that says whether a node may be stopped: `?node=` with a member's id, address, host or host name.
+/// The path that says whether a node may be stopped: `?node=` with a member's id, address, host or
+/// host name.
 pub(super) const SAFE_TO_STOP: &str = "/v1/safe-to-stop";
 
 /// The response to that request; `gjallarhorn-exporter safe-to-stop` reads it too.
@@ -23,7 +24,8 @@ pub(super) struct StopResponse {
     exit_code: u8,
     /// The answer and its reason in one sentence.
     sentence: String,
-    /// If the answer is yes: the address of the member that may be stopped, or the name of the worker.
+    /// If the answer is yes: the address of the member that may be stopped, or the name of the
+    /// worker.
     #[serde(skip)]
     pub(super) approved: Option<String>,
 }
@@ -31,7 +33,13 @@ pub(super) struct StopResponse {
 impl StopResponse {
     fn new(node: &str, answer: SafeToStop, sentence: String) -> StopResponse {
         let (node, exit_code) = (node.to_owned(), answer.exit_code());
-        StopResponse { node, answer: answer.as_str(), exit_code, sentence, approved: None }
+        StopResponse {
+            node,
+            answer: answer.as_str(),
+            exit_code,
+            sentence,
+            approved: None,
+        }
     }
 
     fn cannot_tell(node: &str, why: &str) -> StopResponse {
@@ -53,14 +61,19 @@ impl StopResponse {
         if self.exit_code != SafeToStop::Yes.exit_code() {
             return self;
         }
-        StopResponse::cannot_tell(&self.node, "a node or a disk takes too long to respond; ask again in half a minute")
+        StopResponse::cannot_tell(
+            &self.node,
+            "a node or a disk takes too long to respond; ask again in half a minute",
+        )
     }
 
     /// Adds to a "cannot tell" that waiting will not help while these hosts have an old exporter.
     pub(super) fn with_hosts_to_upgrade(mut self, hosts: &[String]) -> StopResponse {
         if self.exit_code == SafeToStop::CannotTell.exit_code() && !hosts.is_empty() {
-            self.sentence +=
-                &format!(" First upgrade the exporter on {}: it is too old to confirm a write.", hosts.join(", "));
+            self.sentence += &format!(
+                " First upgrade the exporter on {}: it is too old to confirm a write.",
+                hosts.join(", ")
+            );
         }
         self
     }
@@ -71,23 +84,33 @@ impl StopResponse {
 }
 
 /// Whether the member that `node` names may be stopped. The last probes may be `limit` old.
-pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, limit: Duration) -> StopResponse {
+pub(super) fn safe_to_stop(
+    node: &str,
+    assessment: &Assessment,
+    now: Timestamp,
+    limit: Duration,
+) -> StopResponse {
     let cannot_tell = |why: String| StopResponse::cannot_tell(node, &why);
     let (advice, input) = (&assessment.status.advice, &assessment.input);
     let is_worker = |one: &&StopAdvice| {
         let address = input.workers.get(&one.node).copied().flatten();
-        let is_meant =
-            one.node.eq_ignore_ascii_case(node) || address.is_some_and(|address| node.parse() == Ok(address));
+        let is_meant = one.node.eq_ignore_ascii_case(node)
+            || address.is_some_and(|address| node.parse() == Ok(address));
         is_meant && assessment.status.workers.contains(&one.node)
     };
     if let Some(worker) = advice.iter().find(is_worker) {
         let approved = (worker.safe_to_stop == SafeToStop::Yes).then(|| worker.node.clone());
-        return StopResponse { approved, ..StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone()) };
+        return StopResponse {
+            approved,
+            ..StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone())
+        };
     }
     match input.local.kind() {
         NodeKind::Dqlite | NodeKind::Etcd => {}
         NodeKind::Worker => {
-            return cannot_tell("this node is a worker; run this on a node of the control plane".to_owned());
+            return cannot_tell(
+                "this node is a worker; run this on a node of the control plane".to_owned(),
+            );
         }
     }
     let Some(probed) = assessment.probed else {
@@ -98,29 +121,56 @@ pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, 
     };
     let age = now.since(probed);
     if age > limit {
-        return cannot_tell(format!("the members were last asked {} s ago; ask again in half a minute", age.as_secs()));
+        return cannot_tell(format!(
+            "the members were last asked {} s ago; ask again in half a minute",
+            age.as_secs()
+        ));
     }
     let names = &input.names;
-    let matching: Vec<&StopAdvice> = advice.iter().filter(|one| names.matches(node, &one.member)).collect();
+    let matching: Vec<&StopAdvice> = advice
+        .iter()
+        .filter(|one| names.matches(node, &one.member))
+        .collect();
     match &matching[..] {
         [one] => {
-            let approved = (one.safe_to_stop == SafeToStop::Yes).then(|| one.member.address.clone());
-            StopResponse { approved, ..StopResponse::new(node, one.safe_to_stop, one.sentence.clone()) }
+            let approved =
+                (one.safe_to_stop == SafeToStop::Yes).then(|| one.member.address.clone());
+            StopResponse {
+                approved,
+                ..StopResponse::new(node, one.safe_to_stop, one.sentence.clone())
+            }
         }
-        [] if advice.is_empty() => cannot_tell("no member responds, so the members are unknown".to_owned()),
+        [] if advice.is_empty() => {
+            cannot_tell("no member responds, so the members are unknown".to_owned())
+        }
         [] => cannot_tell(not_found(node, assessment)),
-        several => cannot_tell(format!("the name fits several members: {}", list(several.iter().copied()))),
+        several => cannot_tell(format!(
+            "the name fits several members: {}",
+            list(several.iter().copied())
+        )),
     }
 }
 
-/// Why no member has this name. One that the configuration knows was removed, or has not joined yet.
+/// Why no member has this name. One that the configuration knows was removed, or has not joined
+/// yet.
 fn not_found(node: &str, assessment: &Assessment) -> String {
     let (status, names) = (&assessment.status, &assessment.input.names);
-    let members = list(status.advice.iter().filter(|one| !status.workers.contains(&one.node)));
-    let unnamed = status.view.members.iter().any(|member| !names.has_name(&member.address));
+    let members = list(
+        status
+            .advice
+            .iter()
+            .filter(|one| !status.workers.contains(&one.node)),
+    );
+    let unnamed = status
+        .view
+        .members
+        .iter()
+        .any(|member| !names.has_name(&member.address));
     match names.address_of(node) {
         Some(address) if status.view.is_authoritative() => {
-            format!("{address} is not a member: it was removed, or never joined; the members are {members}")
+            format!(
+                "{address} is not a member: it was removed, or never joined; the members are {members}"
+            )
         }
         _ if unnamed => format!(
             "no member is known by that name; the members are {members}; a name is learned from the exporter on its host"

@@ -1,4 +1,5 @@
-//! Polls that run on request: whether a node may be stopped is answered from readings that are newer than the request.
+//! Polls that run on request: whether a node may be stopped is answered from readings that are
+//! newer than the request.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
@@ -13,8 +14,8 @@ use super::lock;
 /// The least time between the starts of two requested rounds, so that many requests share a round.
 const SPACING: Duration = Duration::from_millis(250);
 
-/// The polls that can be requested, and when the last complete round of each began. A complete round also probes
-/// members that failed a moment ago, which a regular round leaves out.
+/// The polls that can be requested, and when the last complete round of each began. A complete
+/// round also probes members that failed a moment ago, which a regular round leaves out.
 #[derive(Debug)]
 pub(super) struct OnDemandPolls {
     complete_rounds: Mutex<BTreeMap<&'static str, Timestamp>>,
@@ -51,7 +52,8 @@ impl OnDemandPolls {
         lock(&self.requested).remove(poll)
     }
 
-    /// Notes the end of a round that began at `began`, failed or not. Only a complete round satisfies a request.
+    /// Notes the end of a round that began at `began`, failed or not. Only a complete round
+    /// satisfies a request.
     pub(super) fn finished(&self, poll: &'static str, began: Timestamp, complete: bool) {
         if complete {
             lock(&self.complete_rounds).insert(poll, began);
@@ -59,26 +61,40 @@ impl OnDemandPolls {
         self.round_finished.send_replace(());
     }
 
-    /// Waits until every poll has finished a complete round that began after `requested`, at most for `timeout`.
-    /// Returns whether all have.
+    /// Waits until every poll has finished a complete round that began after `requested`, at most
+    /// for `timeout`. Returns whether all have.
     pub(super) async fn wait_for_all(&self, requested: Timestamp, timeout: Duration) -> bool {
         let polls: Vec<&'static str> = self.nudges.keys().copied().collect();
         self.wait_spaced(&polls, requested, timeout).await
     }
 
     /// The same for some polls. A poll whose last round has just begun is given a pause first.
-    pub(super) async fn wait_spaced(&self, polls: &[&'static str], requested: Timestamp, timeout: Duration) -> bool {
-        let pauses = self.outdated(polls, requested).into_iter().filter_map(|poll| {
-            let began = *lock(&self.complete_rounds).get(poll)?;
-            Some(SPACING.saturating_sub(requested.since(began)))
-        });
+    pub(super) async fn wait_spaced(
+        &self,
+        polls: &[&'static str],
+        requested: Timestamp,
+        timeout: Duration,
+    ) -> bool {
+        let pauses = self
+            .outdated(polls, requested)
+            .into_iter()
+            .filter_map(|poll| {
+                let began = *lock(&self.complete_rounds).get(poll)?;
+                Some(SPACING.saturating_sub(requested.since(began)))
+            });
         let pause = pauses.max().unwrap_or_default();
         tokio::time::sleep(pause).await;
-        self.wait(polls, requested, timeout.saturating_sub(pause)).await
+        self.wait(polls, requested, timeout.saturating_sub(pause))
+            .await
     }
 
     /// The same without a pause.
-    pub(super) async fn wait(&self, polls: &[&'static str], requested: Timestamp, timeout: Duration) -> bool {
+    pub(super) async fn wait(
+        &self,
+        polls: &[&'static str],
+        requested: Timestamp,
+        timeout: Duration,
+    ) -> bool {
         let mut round_finished = self.round_finished.subscribe();
         let waiting = async {
             loop {
@@ -86,8 +102,8 @@ impl OnDemandPolls {
                 if outdated.is_empty() {
                     return;
                 }
-                // A round that was already running when it was requested may have read too early, so it is requested
-                // again.
+                // A round that was already running when it was requested may have read too early,
+                // so it is requested again.
                 outdated.into_iter().for_each(|poll| self.request(poll));
                 if round_finished.changed().await.is_err() {
                     return;
@@ -97,10 +113,19 @@ impl OnDemandPolls {
         tokio::time::timeout(timeout, waiting).await.is_ok()
     }
 
-    /// The polls without a complete round that began after `requested`. One that this host does not have is left out.
+    /// The polls without a complete round that began after `requested`. One that this host does not
+    /// have is left out.
     fn outdated(&self, polls: &[&'static str], requested: Timestamp) -> Vec<&'static str> {
         let rounds = lock(&self.complete_rounds);
-        let is_fresh = |poll: &&str| rounds.get(*poll).is_some_and(|began| requested.since(*began).is_zero());
-        polls.iter().copied().filter(|poll| self.nudges.contains_key(poll) && !is_fresh(poll)).collect()
+        let is_fresh = |poll: &&str| {
+            rounds
+                .get(*poll)
+                .is_some_and(|began| requested.since(*began).is_zero())
+        };
+        polls
+            .iter()
+            .copied()
+            .filter(|poll| self.nudges.contains_key(poll) && !is_fresh(poll))
+            .collect()
     }
 }

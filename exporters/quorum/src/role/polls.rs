@@ -1,4 +1,5 @@
-//! The polls. Each reads a source, stores what it read where all threads can see it, and assesses the cluster again.
+//! The polls. Each reads a source, stores what it read where all threads can see it, and assesses
+//! the cluster again.
 
 mod etcd;
 mod exporters;
@@ -14,7 +15,9 @@ use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::role::{Pace, Poll};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-use super::{DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
+use super::{
+    DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock,
+};
 use crate::model::NodeKind;
 use crate::readings::{Reading, Readings};
 use crate::source::dqlite::{DqliteClient, PeerFailure, Resolver, Timeouts};
@@ -27,8 +30,8 @@ use exporters::ExportersPoll;
 
 /// How often snapd is asked: a channel is changed by hand, before an upgrade.
 const SNAPD_INTERVAL: Duration = Duration::from_secs(600);
-/// How soon it is asked again after a failure. It may only have been busy, and would otherwise count as failed for ten
-/// minutes.
+/// How soon it is asked again after a failure. It may only have been busy, and would otherwise
+/// count as failed for ten minutes.
 const SNAPD_RETRY: Duration = Duration::from_secs(30);
 /// snapd needs seconds on a Raspberry Pi that has just booted.
 const SNAPD_TIMEOUT: Duration = Duration::from_secs(5);
@@ -45,12 +48,18 @@ pub(crate) fn all(shared: &Arc<Shared>) -> Vec<Poll> {
     let on_demand = &shared.on_demand;
     let mut polls = vec![
         // At most two rounds of probes, and each step of a probe has its own timeout.
-        Poll::every(config.interval.get(), DQLITE_POLL, move |now| members.round(now))
-            .deadline(20 * deadline)
-            .nudged_by(&on_demand.nudge(DQLITE_POLL)),
-        Poll::every(config.disk_interval.get(), RAFT_POLL, move |now| store.round(now))
-            .nudged_by(&on_demand.nudge(RAFT_POLL)),
-        Poll::every(config.files_interval.get(), MICROK8S_POLL, move |now| files.read_files(now)),
+        Poll::every(config.interval.get(), DQLITE_POLL, move |now| {
+            members.round(now)
+        })
+        .deadline(20 * deadline)
+        .nudged_by(&on_demand.nudge(DQLITE_POLL)),
+        Poll::every(config.disk_interval.get(), RAFT_POLL, move |now| {
+            store.round(now)
+        })
+        .nudged_by(&on_demand.nudge(RAFT_POLL)),
+        Poll::every(config.files_interval.get(), MICROK8S_POLL, move |now| {
+            files.read_files(now)
+        }),
     ];
     polls.push(snapd_poll(shared));
     polls.extend(config.kubernetes.then(|| kubernetes::poll(shared)));
@@ -58,25 +67,45 @@ pub(crate) fn all(shared: &Arc<Shared>) -> Vec<Poll> {
     polls.retain(|_| !lock(&shared.readings).etcd.is_without_microk8s);
     let mut etcd = EtcdPoll::new(shared);
     let poll = Poll::every(config.interval.get(), ETCD_POLL, move |now| etcd.round(now));
-    polls.push(poll.deadline(40 * deadline).nudged_by(&on_demand.nudge(ETCD_POLL)));
+    polls.push(
+        poll.deadline(40 * deadline)
+            .nudged_by(&on_demand.nudge(ETCD_POLL)),
+    );
     if config.exporters.is_on() {
         let mut exporters = ExportersPoll::new(shared);
-        let poll = Poll::every(config.interval.get(), EXPORTERS_POLL, move |now| exporters.round(now));
-        polls.push(poll.deadline(5 * deadline).nudged_by(&on_demand.nudge(EXPORTERS_POLL)));
+        let poll = Poll::every(config.interval.get(), EXPORTERS_POLL, move |now| {
+            exporters.round(now)
+        });
+        polls.push(
+            poll.deadline(5 * deadline)
+                .nudged_by(&on_demand.nudge(EXPORTERS_POLL)),
+        );
     }
-    polls.into_iter().map(|poll| poll.stale_after(config.stale_after.get())).collect()
+    polls
+        .into_iter()
+        .map(|poll| poll.stale_after(config.stale_after.get()))
+        .collect()
 }
 
-/// Asks snapd which channel the snap follows. A machine without snapd is no failure to be retried soon.
+/// Asks snapd which channel the snap follows. A machine without snapd is no failure to be retried
+/// soon.
 fn snapd_poll(shared: &Arc<Shared>) -> Poll {
     let (shared, pace) = (Arc::clone(shared), Pace::new(SNAPD_INTERVAL));
     let next = pace.clone();
     let round = move |now| {
         let channel = snapd::channel(&shared.root, SNAPD_TIMEOUT);
-        let has_failed = channel.as_ref().is_err_and(|failure| failure.kind != FailureKind::Absent);
-        next.set(if has_failed { SNAPD_RETRY } else { SNAPD_INTERVAL });
+        let has_failed = channel
+            .as_ref()
+            .is_err_and(|failure| failure.kind != FailureKind::Absent);
+        next.set(if has_failed {
+            SNAPD_RETRY
+        } else {
+            SNAPD_INTERVAL
+        });
         let value = channel?;
-        shared.update(now, |readings| readings.channel = Some(Reading { taken: now, value }));
+        shared.update(now, |readings| {
+            readings.channel = Some(Reading { taken: now, value })
+        });
         Ok(())
     };
     Poll::every(SNAPD_INTERVAL, SNAPD_POLL, round).paced_by(&pace)
@@ -90,21 +119,37 @@ impl Shared {
         for (file, failure) in &outcomes {
             self.results.report(MICROK8S_POLL, file, now, *failure);
         }
-        let present = outcomes.iter().map(|(file, _)| *file).chain(["cluster"]).map(str::to_owned).collect();
+        let present = outcomes
+            .iter()
+            .map(|(file, _)| *file)
+            .chain(["cluster"])
+            .map(str::to_owned)
+            .collect();
         self.results.withdraw_others(MICROK8S_POLL, &present);
-        self.results.found(files.info.is_ok() || files.kind != NodeKind::Dqlite);
-        let all_failed = files.info.as_ref().err().filter(|_| files.cluster_yaml.is_err() && files.locks.is_err());
+        self.results
+            .found(files.info.is_ok() || files.kind != NodeKind::Dqlite);
+        let all_failed = files
+            .info
+            .as_ref()
+            .err()
+            .filter(|_| files.cluster_yaml.is_err() && files.locks.is_err());
         let outcome = all_failed.map_or(Ok(()), |failure| {
-            Err(Failure::new(failure.kind, "read", "any of MicroK8s' files").because(chain(failure)))
+            Err(Failure::new(failure.kind, "read", "any of MicroK8s' files")
+                .because(chain(failure)))
         });
-        lock(&self.readings).files = Some(Reading { taken: now, value: files });
+        lock(&self.readings).files = Some(Reading {
+            taken: now,
+            value: files,
+        });
         self.assess(now);
         outcome
     }
 
-    /// The kind of this node. Reads the files first if that has not been done: the first rounds of all polls begin at the same time.
+    /// The kind of this node. Reads the files first if that has not been done: the first rounds of
+    /// all polls begin at the same time.
     pub(super) fn node_kind(&self, now: Timestamp) -> NodeKind {
-        let is_unread = |readings: &Readings| readings.files.is_none() && !readings.etcd.is_without_microk8s;
+        let is_unread =
+            |readings: &Readings| readings.files.is_none() && !readings.etcd.is_without_microk8s;
         if is_unread(&lock(&self.readings)) {
             // The files' own poll reports the failure.
             let _ = self.read_files(now);
@@ -116,8 +161,13 @@ impl Shared {
     fn data_folder_and_id(&self) -> (PathBuf, u64) {
         let readings = lock(&self.readings);
         let files = readings.files.as_ref().map(|reading| &reading.value);
-        let id = files.and_then(|files| files.info.as_ref().ok()).map_or(0, |info| info.id);
-        (files.map(|files| files.backend.clone()).unwrap_or_default(), id)
+        let id = files
+            .and_then(|files| files.info.as_ref().ok())
+            .map_or(0, |info| info.id);
+        (
+            files.map(|files| files.backend.clone()).unwrap_or_default(),
+            id,
+        )
     }
 
     /// Changes the readings, and assesses the cluster again.
@@ -135,7 +185,10 @@ struct DqlitePoll {
 
 impl DqlitePoll {
     fn new(shared: &Arc<Shared>) -> DqlitePoll {
-        DqlitePoll { shared: Arc::clone(shared), client: None }
+        DqlitePoll {
+            shared: Arc::clone(shared),
+            client: None,
+        }
     }
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
@@ -152,14 +205,17 @@ impl DqlitePoll {
         let outcome = self.probe_members(now, complete);
         if let Err(failure) = &outcome {
             let error = chain(failure);
-            self.shared.update(now, |readings| (readings.probes, readings.probe_error) = (None, Some(error)));
+            self.shared.update(now, |readings| {
+                (readings.probes, readings.probe_error) = (None, Some(error))
+            });
         }
         self.shared.on_demand.finished(DQLITE_POLL, now, complete);
         outcome
     }
 
-    /// Probes all known addresses. If a member list names new ones, all are probed once more in the same round, so that
-    /// the numbers are complete. A complete round also probes members that failed a moment ago.
+    /// Probes all known addresses. If a member list names new ones, all are probed once more in the
+    /// same round, so that the numbers are complete. A complete round also probes members that
+    /// failed a moment ago.
     fn probe_members(&mut self, now: Timestamp, complete: bool) -> Result<(), Failure> {
         let shared = Arc::clone(&self.shared);
         let (identity, client) = self.client()?;
@@ -177,7 +233,9 @@ impl DqlitePoll {
             let is_first = probed.is_empty();
             let answered = |address: &str| lock(&shared.readings).note_answer(address, now);
             let results = client.probe_each(&identity, &addresses, now, &answered);
-            shared.update(now, |readings| readings.add_probes(now, results, &shared.config));
+            shared.update(now, |readings| {
+                readings.add_probes(now, results, &shared.config)
+            });
             probed = addresses;
             if !is_first {
                 break;
@@ -188,9 +246,17 @@ impl DqlitePoll {
 
     fn client(&mut self) -> Result<(&mut IdentityFiles, &mut DqliteClient), Failure> {
         let (folder, id) = self.shared.data_folder_and_id();
-        if self.client.as_ref().is_none_or(|(known, ..)| *known != folder) {
+        if self
+            .client
+            .as_ref()
+            .is_none_or(|(known, ..)| *known != folder)
+        {
             let identity = IdentityFiles::new(&folder);
-            let client = DqliteClient::new(timeouts(self.shared.config.deadline.get()), Resolver::default(), id)?;
+            let client = DqliteClient::new(
+                timeouts(self.shared.config.deadline.get()),
+                Resolver::default(),
+                id,
+            )?;
             self.client = Some((folder, identity, client));
         }
         match &mut self.client {
@@ -202,7 +268,12 @@ impl DqlitePoll {
 
 /// The TLS handshake has twice the time: it is the only slow step of a healthy member.
 fn timeouts(deadline: Duration) -> Timeouts {
-    Timeouts { resolve: deadline, connect: deadline, tls: 2 * deadline, request: deadline }
+    Timeouts {
+        resolve: deadline,
+        connect: deadline,
+        tls: 2 * deadline,
+        request: deadline,
+    }
 }
 
 struct RaftPoll {
@@ -215,20 +286,31 @@ struct RaftPoll {
 
 impl RaftPoll {
     fn new(shared: &Arc<Shared>) -> RaftPoll {
-        RaftPoll { shared: Arc::clone(shared), folder: None, damage: DamageSearch::default(), stuck: None }
+        RaftPoll {
+            shared: Arc::clone(shared),
+            folder: None,
+            damage: DamageSearch::default(),
+            stuck: None,
+        }
     }
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
         if self.shared.node_kind(now) != NodeKind::Dqlite {
             self.folder = None;
-            self.shared.results.withdraw_others(RAFT_POLL, &BTreeSet::new());
+            self.shared
+                .results
+                .withdraw_others(RAFT_POLL, &BTreeSet::new());
             self.shared.update(now, |readings| readings.store = None);
             self.shared.save_state();
             self.shared.on_demand.finished(RAFT_POLL, now, true);
             return Ok(());
         }
         let (path, _) = self.shared.data_folder_and_id();
-        if self.folder.as_ref().is_none_or(|folder| folder.path() != path) {
+        if self
+            .folder
+            .as_ref()
+            .is_none_or(|folder| folder.path() != path)
+        {
             self.folder = Some(DataFolder::new(&path));
         }
         let store = self.folder.as_mut().map(DataFolder::read).transpose();
@@ -239,14 +321,16 @@ impl RaftPoll {
         if let Some(store) = &store {
             self.report_parts(store, now);
         }
-        self.shared.update(now, |readings| readings.add_store(now, store));
+        self.shared
+            .update(now, |readings| readings.add_store(now, store));
         self.shared.save_state();
         self.shared.on_demand.finished(RAFT_POLL, now, true);
         self.look_for_damage(&path, now);
         outcome
     }
 
-    /// Whole files are read only while dqlite is down or hangs: they do not change then, and it does not need the disk.
+    /// Whole files are read only while dqlite is down or hangs: they do not change then, and it
+    /// does not need the disk.
     fn look_for_damage(&mut self, folder: &Path, now: Timestamp) {
         let readings = lock(&self.shared.readings);
         let (answer, index) = (readings.own_answer(), readings.last_index_since(now));
@@ -271,7 +355,13 @@ impl RaftPoll {
         let parts = [
             ("metadata", store.metadata.as_ref().err()),
             ("log", store.log.as_ref().err()),
-            ("snapshot", store.database_bytes.as_ref().and_then(|bytes| bytes.as_ref().err())),
+            (
+                "snapshot",
+                store
+                    .database_bytes
+                    .as_ref()
+                    .and_then(|bytes| bytes.as_ref().err()),
+            ),
             ("space", store.space.as_ref().err()),
         ];
         for (part, failure) in parts {

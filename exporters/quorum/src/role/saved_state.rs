@@ -1,5 +1,5 @@
-//! What survives a restart of the exporter: that this node's disk was full and its dqlite has not been restarted since,
-//! which stops were approved, and the host names of the members.
+//! What survives a restart of the exporter: that this node's disk was full and its dqlite has not
+//! been restarted since, which stops were approved, and the host names of the members.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,8 +15,8 @@ use crate::source::etcd::members::EtcdMember;
 
 /// The layout of the file.
 const VERSION: u32 = 1;
-/// A random id that the kernel makes at each boot. The state is worthless after a reboot, since dqlite was restarted
-/// too.
+/// A random id that the kernel makes at each boot. The state is worthless after a reboot, since
+/// dqlite was restarted too.
 const BOOT_ID: &str = "proc/sys/kernel/random/boot_id";
 /// The id has 36 characters.
 const BOOT_ID_LIMIT: usize = 64;
@@ -53,22 +53,37 @@ pub(super) struct StateStore {
 }
 
 impl StateStore {
-    /// Opens the file in the folder `state`, and reads what was saved since the machine below `root` was booted.
+    /// Opens the file in the folder `state`, and reads what was saved since the machine below
+    /// `root` was booted.
     ///
     /// # Errors
     /// A newer version of the exporter wrote the file.
     pub(super) fn load(state: &Path, root: &Path) -> Result<(StateStore, SavedState), Failure> {
         let file = StateFile::new(state, "quorum.yaml", VERSION);
-        // Without a boot id the saved state is used: a disk that wrongly counts as full only makes the answers more
-        // careful.
-        let boot = bounded::read_text(&root.join(BOOT_ID), BOOT_ID_LIMIT).unwrap_or_default().trim().to_owned();
+        // Without a boot id the saved state is used: a disk that wrongly counts as full only makes
+        // the answers more careful.
+        let boot = bounded::read_text(&root.join(BOOT_ID), BOOT_ID_LIMIT)
+            .unwrap_or_default()
+            .trim()
+            .to_owned();
         let content = file.load_or_default::<Option<Content>>("the datastore")?;
         let saved = match content {
             Some(content) if content.boot == boot => content.kept,
-            Some(content) => SavedState { names: content.kept.names, etcd: content.kept.etcd, ..SavedState::default() },
+            Some(content) => SavedState {
+                names: content.kept.names,
+                etcd: content.kept.etcd,
+                ..SavedState::default()
+            },
             None => SavedState::default(),
         };
-        Ok((StateStore { file, boot, last_written: Mutex::new(saved.clone()) }, saved))
+        Ok((
+            StateStore {
+                file,
+                boot,
+                last_written: Mutex::new(saved.clone()),
+            },
+            saved,
+        ))
     }
 
     /// Writes the state if it changed. Blocks.
@@ -77,7 +92,10 @@ impl StateStore {
         if *last_written == state {
             return;
         }
-        if let Err(failure) = self.file.store(&Content { boot: self.boot.clone(), kept: state.clone() }) {
+        if let Err(failure) = self.file.store(&Content {
+            boot: self.boot.clone(),
+            kept: state.clone(),
+        }) {
             tracing::warn!(
                 error = chain(&failure),
                 "cannot save the state of the quorum role, a restart forgets approved stops and full disks"
@@ -101,9 +119,19 @@ mod tests {
         let (store, saved) = load();
         assert!(!saved.was_full);
         let names = BTreeMap::from([("10.0.0.2:19001".to_owned(), "pi-2".to_owned())]);
-        store.store(SavedState { was_full: true, names: names.clone(), ..SavedState::default() });
+        store.store(SavedState {
+            was_full: true,
+            names: names.clone(),
+            ..SavedState::default()
+        });
         assert!(load().1.was_full);
         std::fs::write(&boot, "two\n").unwrap();
-        assert_eq!(load().1, SavedState { names, ..SavedState::default() });
+        assert_eq!(
+            load().1,
+            SavedState {
+                names,
+                ..SavedState::default()
+            }
+        );
     }
 }

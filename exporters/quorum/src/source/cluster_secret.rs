@@ -1,8 +1,9 @@
-//! How the exporters of one cluster know each other without a password or a certificate authority: all members have the same
-//! `cluster.key`, from which two keys are derived.
+//! How the exporters of one cluster know each other without a password or a certificate authority:
+//! all members have the same `cluster.key`, from which two keys are derived.
 //!
-//! A request has a random challenge and a MAC of challenge and query. The response is encrypted, and valid only for that challenge.
-//! So whoever lacks the key can neither read a response, nor forge one, nor repeat an old one, even on a connection without TLS.
+//! A request has a random challenge and a MAC of challenge and query. The response is encrypted,
+//! and valid only for that challenge. So whoever lacks the key can neither read a response, nor
+//! forge one, nor repeat an old one, even on a connection without TLS.
 
 use std::fmt;
 
@@ -34,24 +35,40 @@ impl ClusterSecret {
     /// Derives the keys from the bytes of the cluster's private key.
     #[must_use]
     pub fn derive(private_key: &[u8]) -> Option<ClusterSecret> {
-        let secret = hkdf::Salt::new(hkdf::HKDF_SHA256, b"gjallarhorn quorum 1").extract(private_key);
-        let requests = secret.expand(&[b"requests"], hmac::HMAC_SHA256).ok()?.into();
+        let secret =
+            hkdf::Salt::new(hkdf::HKDF_SHA256, b"gjallarhorn quorum 1").extract(private_key);
+        let requests = secret
+            .expand(&[b"requests"], hmac::HMAC_SHA256)
+            .ok()?
+            .into();
         let responses = UnboundKey::from(secret.expand(&[b"responses"], &CHACHA20_POLY1305).ok()?);
-        Some(ClusterSecret { requests, responses: LessSafeKey::new(responses) })
+        Some(ClusterSecret {
+            requests,
+            responses: LessSafeKey::new(responses),
+        })
     }
 
-    /// A new challenge, and the header `Authorization` of a request with this query. `None` if the system has no random numbers.
+    /// A new challenge, and the header `Authorization` of a request with this query. `None` if the
+    /// system has no random numbers.
     #[must_use]
     pub fn sign(&self, query: &str) -> Option<(Challenge, String)> {
         let challenge: Challenge = rand::generate(&SystemRandom::new()).ok()?.expose();
         let mac = hmac::sign(&self.requests, &[&challenge, query.as_bytes()].concat());
-        Some((challenge, format!("{SCHEME}{}", BASE64_STANDARD.encode([&challenge, mac.as_ref()].concat()))))
+        Some((
+            challenge,
+            format!(
+                "{SCHEME}{}",
+                BASE64_STANDARD.encode([&challenge, mac.as_ref()].concat())
+            ),
+        ))
     }
 
     /// The challenge of a request, if a member signed it.
     #[must_use]
     pub fn verify(&self, query: &str, authorization: &str) -> Option<Challenge> {
-        let bytes = BASE64_STANDARD.decode(authorization.strip_prefix(SCHEME)?).ok()?;
+        let bytes = BASE64_STANDARD
+            .decode(authorization.strip_prefix(SCHEME)?)
+            .ok()?;
         let (challenge, mac): (&Challenge, _) = bytes.split_first_chunk()?;
         hmac::verify(&self.requests, &[challenge, query.as_bytes()].concat(), mac).ok()?;
         Some(*challenge)
@@ -63,7 +80,9 @@ impl ClusterSecret {
         let nonce: [u8; NONCE_LEN] = rand::generate(&SystemRandom::new()).ok()?.expose();
         let mut bytes = response.to_vec();
         let unique = Nonce::assume_unique_for_key(nonce);
-        self.responses.seal_in_place_append_tag(unique, Aad::from(challenge), &mut bytes).ok()?;
+        self.responses
+            .seal_in_place_append_tag(unique, Aad::from(challenge), &mut bytes)
+            .ok()?;
         Some([&nonce, &bytes[..]].concat())
     }
 
@@ -72,7 +91,12 @@ impl ClusterSecret {
     pub fn decrypt(&self, challenge: Challenge, body: &[u8]) -> Option<Vec<u8>> {
         let (nonce, bytes) = body.split_first_chunk()?;
         let (nonce, mut bytes) = (Nonce::assume_unique_for_key(*nonce), bytes.to_vec());
-        Some(self.responses.open_in_place(nonce, Aad::from(challenge), &mut bytes).ok()?.to_vec())
+        Some(
+            self.responses
+                .open_in_place(nonce, Aad::from(challenge), &mut bytes)
+                .ok()?
+                .to_vec(),
+        )
     }
 }
 
@@ -96,10 +120,19 @@ mod tests {
 
     #[test]
     fn a_response_is_valid_only_with_the_same_key_and_challenge() {
-        let (first, second) = (secret("one").sign("").unwrap().0, secret("one").sign("").unwrap().0);
+        let (first, second) = (
+            secret("one").sign("").unwrap().0,
+            secret("one").sign("").unwrap().0,
+        );
         let body = secret("one").encrypt(first, b"pi-2").unwrap();
         assert_eq!(secret("one").decrypt(first, &body).unwrap(), b"pi-2");
-        assert_eq!((secret("two").decrypt(first, &body), secret("one").decrypt(second, &body)), (None, None));
+        assert_eq!(
+            (
+                secret("two").decrypt(first, &body),
+                secret("one").decrypt(second, &body)
+            ),
+            (None, None)
+        );
         assert!(!body.windows(4).any(|bytes| bytes == b"pi-2"));
     }
 

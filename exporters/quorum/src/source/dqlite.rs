@@ -1,11 +1,14 @@
-//! Probes every dqlite member: who leads, who is a member, and in which failure domain the member is.
+//! Probes every dqlite member: who leads, who is a member, and in which failure domain the member
+//! is.
 //!
-//! [`DqliteClient`] keeps one connection to each member and probes all at the same time, so a member that does not answer does
-//! not delay the others. The next request is sent only after the response to the last one, because a node reads it only then.
-//! After a failure the member is not probed for a while: each TLS handshake costs it some milliseconds of CPU, and it may have
-//! just started.
+//! [`DqliteClient`] keeps one connection to each member and probes all at the same time, so a
+//! member that does not answer does not delay the others. The next request is sent only after the
+//! response to the last one, because a node reads it only then. After a failure the member is not
+//! probed for a while: each TLS handshake costs it some milliseconds of CPU, and it may have just
+//! started.
 //!
-//! This module knows nothing of roles or majorities. It says what a peer answered, or why it did not.
+//! This module knows nothing of roles or majorities. It says what a peer answered, or why it did
+//! not.
 
 mod connection;
 mod failure;
@@ -47,7 +50,12 @@ impl Default for Timeouts {
     /// A Raspberry Pi under load needs some hundred milliseconds for a handshake.
     fn default() -> Timeouts {
         let second = Duration::from_secs(1);
-        Timeouts { resolve: second, connect: second, tls: 2 * second, request: second }
+        Timeouts {
+            resolve: second,
+            connect: second,
+            tls: 2 * second,
+            request: second,
+        }
     }
 }
 
@@ -84,7 +92,8 @@ pub struct ConnectTimes {
 pub struct ProbeResult {
     /// Host and port, as the cluster names it.
     pub address: String,
-    /// When the round of this probe began. It is older than the last round while a failing peer is not probed.
+    /// When the round of this probe began. It is older than the last round while a failing peer is
+    /// not probed.
     pub probed: Timestamp,
     /// What the peer answered, or why it did not.
     pub outcome: Result<PeerStatus, ProbeError>,
@@ -120,17 +129,27 @@ pub struct DqliteClient {
 }
 
 impl DqliteClient {
-    /// A client without connections. `seed` should differ from node to node, as a member id does: it varies the pauses
-    /// after failures.
+    /// A client without connections. `seed` should differ from node to node, as a member id does:
+    /// it varies the pauses after failures.
     ///
     /// # Errors
     /// The async runtime cannot be created.
     pub fn new(timeouts: Timeouts, resolver: Resolver, seed: u64) -> Result<DqliteClient, Failure> {
-        let runtime =
-            Builder::new_current_thread().enable_io().enable_time().build().map_err(|error| {
-                Failure::new(FailureKind::of_io(&error), "start", "the dqlite client").because(error)
+        let runtime = Builder::new_current_thread()
+            .enable_io()
+            .enable_time()
+            .build()
+            .map_err(|error| {
+                Failure::new(FailureKind::of_io(&error), "start", "the dqlite client")
+                    .because(error)
             })?;
-        Ok(DqliteClient { timeouts, resolver, seed, peers: BTreeMap::new(), runtime: Some(runtime) })
+        Ok(DqliteClient {
+            timeouts,
+            resolver,
+            seed,
+            peers: BTreeMap::new(),
+            runtime: Some(runtime),
+        })
     }
 
     /// Changes the timeouts from the next round on.
@@ -144,8 +163,9 @@ impl DqliteClient {
         self.peers.values_mut().for_each(Peer::end_backoff);
     }
 
-    /// Probes the peers at `addresses` (at most the first 100) at the same time, and returns the results in the same
-    /// order. Peers that are not among them are forgotten. Blocks for at most one probe ([`Timeouts`]).
+    /// Probes the peers at `addresses` (at most the first 100) at the same time, and returns the
+    /// results in the same order. Peers that are not among them are forgotten. Blocks for at most
+    /// one probe ([`Timeouts`]).
     pub fn probe_all(
         &mut self,
         identity: &Arc<Identity>,
@@ -163,7 +183,9 @@ impl DqliteClient {
         now: Timestamp,
         answered: &dyn Fn(&str),
     ) -> Vec<ProbeResult> {
-        let Some(runtime) = &self.runtime else { return Vec::new() };
+        let Some(runtime) = &self.runtime else {
+            return Vec::new();
+        };
         let context = Arc::new(ProbeContext {
             identity: Arc::clone(identity),
             timeouts: self.timeouts,
@@ -172,13 +194,17 @@ impl DqliteClient {
             now,
         });
         let mut known = std::mem::take(&mut self.peers);
-        let peers =
-            addresses.iter().take(MAX_PEERS).map(|address| known.remove(address).unwrap_or_else(|| Peer::new(address)));
+        let peers = addresses
+            .iter()
+            .take(MAX_PEERS)
+            .map(|address| known.remove(address).unwrap_or_else(|| Peer::new(address)));
         let finished = runtime.block_on(async {
-            let mut probes: JoinSet<_> = peers.map(|peer| peer.probe(Arc::clone(&context))).collect();
+            let mut probes: JoinSet<_> =
+                peers.map(|peer| peer.probe(Arc::clone(&context))).collect();
             let mut finished = BTreeMap::new();
             while let Some(probe) = probes.join_next().await {
-                // A probe can only end without a result through a bug here. Its peer is a new one in the next round.
+                // A probe can only end without a result through a bug here. Its peer is a new one
+                // in the next round.
                 let Ok((peer, result)) = probe else { continue };
                 if result.outcome.is_ok() {
                     answered(&result.address);

@@ -1,8 +1,8 @@
 //! This node's TLS identity: the certificate and key that it shares with all members.
 //!
-//! All members of a cluster use one self-signed certificate. Each peer must present exactly this certificate, since it
-//! is the only trusted root; we present it too; and its first DNS name is the server name for every peer, whatever the
-//! peer's address is (go-dqlite `app/tls.go`).
+//! All members of a cluster use one self-signed certificate. Each peer must present exactly this
+//! certificate, since it is the only trusted root; we present it too; and its first DNS name is the
+//! server name for every peer, whatever the peer's address is (go-dqlite `app/tls.go`).
 
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
@@ -44,7 +44,9 @@ pub struct Identity {
 /// Shows nothing of the key.
 impl fmt::Debug for Identity {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("Identity").field("fingerprint", &self.certificate.fingerprint).finish_non_exhaustive()
+        out.debug_struct("Identity")
+            .field("fingerprint", &self.certificate.fingerprint)
+            .finish_non_exhaustive()
     }
 }
 
@@ -63,14 +65,19 @@ impl IdentityFiles {
     /// The files `cluster.crt` and `cluster.key` in `folder`; nothing is read yet.
     #[must_use]
     pub fn new(folder: &Path) -> IdentityFiles {
-        IdentityFiles { certificate: folder.join("cluster.crt"), key: folder.join("cluster.key"), cached: None }
+        IdentityFiles {
+            certificate: folder.join("cluster.crt"),
+            key: folder.join("cluster.key"),
+            cached: None,
+        }
     }
 
     /// The identity in the files. Blocks.
     ///
     /// # Errors
-    /// As [`bounded::read`]; `malformed`: no certificate, no key, or the two do not match, as in the middle of
-    /// a rotation; `unsupported`: a certificate without a DNS name. The cached identity is dropped then.
+    /// As [`bounded::read`]; `malformed`: no certificate, no key, or the two do not match, as in
+    /// the middle of a rotation; `unsupported`: a certificate without a DNS name. The cached
+    /// identity is dropped then.
     pub fn current(&mut self) -> Result<Arc<Identity>, Failure> {
         let versions = [version(&self.certificate), version(&self.key)];
         if let Some((_, identity)) = self.cached.as_ref().filter(|(known, _)| *known == versions) {
@@ -86,17 +93,28 @@ impl IdentityFiles {
         let pem = bounded::read(&self.certificate, LIMIT_BYTES).map_err(with_hint)?;
         let (der, certificate) = certificate::first(&pem)
             .map_err(|error| unusable(FailureKind::Malformed, &self.certificate).because(error))?;
-        let server_name = certificate.names.first().cloned().and_then(|name| ServerName::try_from(name).ok());
-        let server_name = server_name
-            .ok_or_else(|| unusable(FailureKind::Unsupported, &self.certificate).because("it has no DNS name"))?;
+        let server_name = certificate
+            .names
+            .first()
+            .cloned()
+            .and_then(|name| ServerName::try_from(name).ok());
+        let server_name = server_name.ok_or_else(|| {
+            unusable(FailureKind::Unsupported, &self.certificate).because("it has no DNS name")
+        })?;
         let pem = bounded::read(&self.key, LIMIT_BYTES).map_err(with_hint)?;
         // The cause is left out, because it may repeat a line of the key.
-        let key = PrivateKeyDer::from_pem_slice(&pem)
-            .map_err(|_| unusable(FailureKind::Malformed, &self.key).because("no private key in PEM form"))?;
+        let key = PrivateKeyDer::from_pem_slice(&pem).map_err(|_| {
+            unusable(FailureKind::Malformed, &self.key).because("no private key in PEM form")
+        })?;
         let secret = ClusterSecret::derive(key.secret_der()).map(Arc::new);
         let tls = client_config(der, (certificate.not_before, certificate.not_after), key)
             .map_err(|error| unusable(FailureKind::Malformed, &self.key).because(error))?;
-        Ok(Identity { tls: Arc::new(tls), server_name, secret, certificate })
+        Ok(Identity {
+            tls: Arc::new(tls),
+            server_name,
+            secret,
+            certificate,
+        })
     }
 }
 
@@ -113,17 +131,30 @@ fn client_config(
     let mut roots = RootCertStore::empty();
     roots.add(certificate.clone())?;
     let provider = Arc::new(rustls::crypto::ring::default_provider());
-    let others = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
+    let others =
+        WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
     let others = others.map_err(|error| rustls::Error::General(error.to_string()))?;
-    let verifier = Arc::new(Verifier { own: certificate.clone(), validity, others });
-    let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
-    let mut config =
-        config.dangerous().with_custom_certificate_verifier(verifier).with_client_auth_cert(vec![certificate], key)?;
+    let verifier = Arc::new(Verifier {
+        own: certificate.clone(),
+        validity,
+        others,
+    });
+    let config =
+        ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+    let mut config = config
+        .dangerous()
+        .with_custom_certificate_verifier(verifier)
+        .with_client_auth_cert(vec![certificate], key)?;
     config.resumption = Resumption::in_memory_sessions(SESSIONS);
     Ok(config)
 }
 
 fn version(path: &Path) -> FileVersion {
     let metadata = fs::metadata(path).ok()?;
-    Some((metadata.dev(), metadata.ino(), metadata.ctime(), metadata.ctime_nsec()))
+    Some((
+        metadata.dev(),
+        metadata.ino(),
+        metadata.ctime(),
+        metadata.ctime_nsec(),
+    ))
 }

@@ -1,6 +1,8 @@
-//! Asks the API servers of MicroK8s whether they are ready, and one that is for the Nodes. Both are `GET` requests.
+//! Asks the API servers of MicroK8s whether they are ready, and one that is for the Nodes. Both are
+//! `GET` requests.
 //!
-//! They are sent as kube-proxy. Of the certificates that each node has, that one has the fewest rights, and it may list Nodes.
+//! They are sent as kube-proxy. Of the certificates that each node has, that one has the fewest
+//! rights, and it may list Nodes.
 
 use std::path::Path;
 use std::time::Duration;
@@ -14,7 +16,8 @@ use super::with_hint;
 use crate::labels::ApiFault;
 use crate::parse::kubernetes::{self, Node};
 
-/// The certificate of every API server has this name. It lacks addresses that its host got after it joined.
+/// The certificate of every API server has this name. It lacks addresses that its host got after it
+/// joined.
 const SERVER_NAME: &str = "kubernetes";
 /// Far more than a certificate or a key has.
 const FILE_LIMIT: usize = 64 * 1024;
@@ -67,9 +70,17 @@ pub(crate) fn ask(certs: &Path, targets: Vec<Target>) -> Result<Responses, Failu
             async move { (readiness(&client, &target).await, target) }
         };
         let mut requests: JoinSet<_> = targets.into_iter().map(request).collect();
-        let (mut responses, mut attempts) = (Responses { servers: Vec::new(), nodes: None }, 0);
+        let (mut responses, mut attempts) = (
+            Responses {
+                servers: Vec::new(),
+                nodes: None,
+            },
+            0,
+        );
         while let Some(finished) = requests.join_next().await {
-            let Ok((readiness, target)) = finished else { continue };
+            let Ok((readiness, target)) = finished else {
+                continue;
+            };
             if matches!(readiness, Ok(Answer::Ready))
                 && !matches!(responses.nodes, Some(Ok(_)))
                 && attempts < LIST_ATTEMPTS
@@ -79,7 +90,9 @@ pub(crate) fn ask(certs: &Path, targets: Vec<Target>) -> Result<Responses, Failu
             }
             responses.servers.push((target.member, readiness));
         }
-        responses.servers.sort_by(|(one, _), (other, _)| one.cmp(other));
+        responses
+            .servers
+            .sort_by(|(one, _), (other, _)| one.cmp(other));
         Ok(responses)
     })
 }
@@ -89,13 +102,17 @@ fn client(certs: &Path) -> Result<Client, Failure> {
     let read = |file: &str| bounded::read(&certs.join(file), FILE_LIMIT).map_err(with_hint);
     let settings = Settings {
         body_limit: BODY_LIMIT,
-        identity: Some(Identity { certificates: read("proxy.crt")?, key: read("proxy.key")? }),
+        identity: Some(Identity {
+            certificates: read("proxy.crt")?,
+            key: read("proxy.key")?,
+        }),
         extra_roots: Some(read("ca.crt")?),
         server_name: Some(SERVER_NAME.to_owned()),
         ..Settings::default()
     };
     let what = format!("proxy.crt, proxy.key and ca.crt in {}", certs.display());
-    Client::new(settings).map_err(|error| Failure::new(FailureKind::Malformed, "use", what).because(error))
+    Client::new(settings)
+        .map_err(|error| Failure::new(FailureKind::Malformed, "use", what).because(error))
 }
 
 async fn readiness(client: &Client, target: &Target) -> Readiness {
@@ -118,23 +135,33 @@ async fn readiness(client: &Client, target: &Target) -> Readiness {
 
 async fn nodes(client: &Client, target: &Target) -> Result<Vec<Node>, Failure> {
     let failed = |kind| Failure::new(kind, "list", format!("the Nodes at {}", target.url));
-    let response = get(client, target, "/api/v1/nodes").await.ok_or_else(|| failed(FailureKind::Timeout))?;
+    let response = get(client, target, "/api/v1/nodes")
+        .await
+        .ok_or_else(|| failed(FailureKind::Timeout))?;
     let response = response.map_err(|error| failed(failure_kind(&error)).because(error))?;
     match response.status {
-        200 => kubernetes::nodes(&response.body).map_err(|error| failed(FailureKind::Malformed).because(error)),
+        200 => kubernetes::nodes(&response.body)
+            .map_err(|error| failed(FailureKind::Malformed).because(error)),
         status => Err(refused(status, failed)),
     }
 }
 
 /// `None` after the timeout.
 async fn get(client: &Client, target: &Target, path: &str) -> Option<Result<Response, Error>> {
-    let exchange = async { client.send(Request::new(Method::GET, &format!("{}{path}", target.url))?).await };
-    tokio::time::timeout(target.timeout, Box::pin(exchange)).await.ok()
+    let exchange = async {
+        client
+            .send(Request::new(Method::GET, &format!("{}{path}", target.url))?)
+            .await
+    };
+    tokio::time::timeout(target.timeout, Box::pin(exchange))
+        .await
+        .ok()
 }
 
 fn refused(status: u16, failed: impl Fn(FailureKind) -> Failure) -> Failure {
     match status {
-        401 => failed(FailureKind::Denied).because("proxy.crt is not accepted: it has expired, or is from another CA"),
+        401 => failed(FailureKind::Denied)
+            .because("proxy.crt is not accepted: it has expired, or is from another CA"),
         403 => failed(FailureKind::Denied).because("the user system:kube-proxy is not allowed to"),
         status => failed(FailureKind::Refused).because(format!("status {status}")),
     }

@@ -1,7 +1,8 @@
-//! The files of MicroK8s on this node: its address and id, the member list, lock files, certificates and versions.
+//! The files of MicroK8s on this node: its address and id, the member list, lock files,
+//! certificates and versions.
 //!
-//! Each file is read by itself, so one that cannot be read hides no other. If access is denied, the failure names the
-//! command that grants it.
+//! Each file is read by itself, so one that cannot be read hides no other. If access is denied, the
+//! failure names the command that grants it.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -27,7 +28,8 @@ const BACKEND: &str = "/var/snap/microk8s/current/var/kubernetes/backend";
 /// The snap itself.
 const SNAP: &str = "/snap/microk8s/current";
 
-/// Far more than any of these files has, and few enough that even hostile YAML is parsed within a second.
+/// Far more than any of these files has, and few enough that even hostile YAML is parsed within a
+/// second.
 const LIMIT_BYTES: usize = 64 * 1024;
 /// Far more files than the lock folder has.
 const MAX_LOCK_FILES: usize = 1000;
@@ -70,13 +72,19 @@ impl Microk8s {
     /// The machine below `root`.
     #[must_use]
     pub fn new(root: &Path) -> Microk8s {
-        Microk8s { root: root.to_owned(), backend: None }
+        Microk8s {
+            root: root.to_owned(),
+            backend: None,
+        }
     }
 
     /// The same with dqlite's data in `folder` below the root, whatever `args/k8s-dqlite` says.
     #[must_use]
     pub fn with_backend(self, folder: &Path) -> Microk8s {
-        Microk8s { backend: Some(folder.to_owned()), ..self }
+        Microk8s {
+            backend: Some(folder.to_owned()),
+            ..self
+        }
     }
 
     /// Checks that MicroK8s is installed.
@@ -85,13 +93,17 @@ impl Microk8s {
     /// `absent` if not.
     pub fn check_installed(&self) -> Result<(), Failure> {
         let path = self.path(DATA);
-        fs::metadata(&path).map(drop).map_err(|error| with_hint(Failure::io("find", &path, error)))
+        fs::metadata(&path)
+            .map(drop)
+            .map_err(|error| with_hint(Failure::io("find", &path, error)))
     }
 
     /// Whether it is installed, even if it may not be read.
     #[must_use]
     pub fn is_installed(&self) -> bool {
-        !self.check_installed().is_err_and(|failure| failure.kind == FailureKind::Absent)
+        !self
+            .check_installed()
+            .is_err_and(|failure| failure.kind == FailureKind::Absent)
     }
 
     /// dqlite's data folder. If `args/k8s-dqlite` cannot be read, it is the default one.
@@ -100,7 +112,8 @@ impl Microk8s {
         if let Some(folder) = &self.backend {
             return self.root.join(folder.strip_prefix("/").unwrap_or(folder));
         }
-        let arguments = bounded::read_text(&self.data("args/k8s-dqlite"), LIMIT_BYTES).unwrap_or_default();
+        let arguments =
+            bounded::read_text(&self.data("args/k8s-dqlite"), LIMIT_BYTES).unwrap_or_default();
         self.path(&files::storage_dir(&arguments, DATA).unwrap_or_else(|| BACKEND.to_owned()))
     }
 
@@ -118,7 +131,10 @@ impl Microk8s {
     /// Those of reading the file.
     pub fn cluster_yaml(&self) -> Result<ClusterYaml, Failure> {
         let path = self.backend().join("cluster.yaml");
-        Ok(ClusterYaml { members: read(&path, files::cluster)?, written: written(&path) })
+        Ok(ClusterYaml {
+            members: read(&path, files::cluster)?,
+            written: written(&path),
+        })
     }
 
     /// The failure domain that is configured for this node.
@@ -135,7 +151,10 @@ impl Microk8s {
     /// Those of listing their folder.
     pub fn locks(&self) -> Result<BTreeSet<Lock>, Failure> {
         let names = bounded::list(&self.data("var/lock"), MAX_LOCK_FILES).map_err(with_hint)?;
-        Ok(names.iter().filter_map(|name| Lock::of_word(name)).collect())
+        Ok(names
+            .iter()
+            .filter_map(|name| Lock::of_word(name))
+            .collect())
     }
 
     /// The API servers that a worker uses.
@@ -151,7 +170,9 @@ impl Microk8s {
     /// # Errors
     /// Those of reading its arguments.
     pub fn api_address(&self) -> Result<SocketAddr, Failure> {
-        read(&self.data("args/kube-apiserver"), |text| Ok(kubernetes::api_address(text)))
+        read(&self.data("args/kube-apiserver"), |text| {
+            Ok(kubernetes::api_address(text))
+        })
     }
 
     /// The folder with the certificates and keys of Kubernetes.
@@ -160,14 +181,21 @@ impl Microk8s {
         self.data("certs")
     }
 
-    /// A certificate by its file name: `cluster.crt` is in the data folder, the others are in `certs`.
+    /// A certificate by its file name: `cluster.crt` is in the data folder, the others are in
+    /// `certs`.
     ///
     /// # Errors
     /// Those of reading the file; `malformed` if it contains no certificate.
     pub fn certificate(&self, file: &str) -> Result<Certificate, Failure> {
-        let path = if file == "cluster.crt" { self.backend().join(file) } else { self.certs().join(file) };
+        let path = if file == "cluster.crt" {
+            self.backend().join(file)
+        } else {
+            self.certs().join(file)
+        };
         let pem = bounded::read(&path, LIMIT_BYTES).map_err(with_hint)?;
-        certificate::first(&pem).map(|(_, certificate)| certificate).map_err(|error| malformed(&path).because(error))
+        certificate::first(&pem)
+            .map(|(_, certificate)| certificate)
+            .map_err(|error| malformed(&path).because(error))
     }
 
     /// The installed snap.
@@ -177,7 +205,9 @@ impl Microk8s {
     pub fn snap(&self) -> Result<Snap, Failure> {
         let snap = self.path(SNAP);
         let version = read(&snap.join("meta/snap.yaml"), files::snap_version)?;
-        let revision = fs::read_link(&snap).ok().and_then(|link| Some(link.file_name()?.to_str()?.to_owned()));
+        let revision = fs::read_link(&snap)
+            .ok()
+            .and_then(|link| Some(link.file_name()?.to_str()?.to_owned()));
         Ok(Snap { version, revision })
     }
 
@@ -187,7 +217,10 @@ impl Microk8s {
     /// Those of reading the kernel's files.
     pub fn aio(&self) -> Result<Aio, Failure> {
         let number = |name: &str| read(&self.path(&format!("/proc/sys/fs/{name}")), files::number);
-        Ok(Aio { reserved: number("aio-nr")?, limit: number("aio-max-nr")? })
+        Ok(Aio {
+            reserved: number("aio-nr")?,
+            limit: number("aio-max-nr")?,
+        })
     }
 
     fn data(&self, path: &str) -> PathBuf {
@@ -200,8 +233,8 @@ impl Microk8s {
     }
 }
 
-/// Whether an address belongs to this machine: a socket can be bound to it. Nothing is sent. `None` if binding fails
-/// for another reason.
+/// Whether an address belongs to this machine: a socket can be bound to it. Nothing is sent. `None`
+/// if binding fails for another reason.
 #[must_use]
 pub fn is_local(address: IpAddr) -> Option<bool> {
     match UdpSocket::bind((address, 0)) {
@@ -211,7 +244,10 @@ pub fn is_local(address: IpAddr) -> Option<bool> {
     }
 }
 
-fn read<T>(path: &Path, parse: impl FnOnce(&str) -> Result<T, files::Malformed>) -> Result<T, Failure> {
+fn read<T>(
+    path: &Path,
+    parse: impl FnOnce(&str) -> Result<T, files::Malformed>,
+) -> Result<T, Failure> {
     let text = bounded::read_text(path, LIMIT_BYTES).map_err(with_hint)?;
     parse(&text).map_err(|error| malformed(path).because(error))
 }
@@ -221,5 +257,10 @@ fn malformed(path: &Path) -> Failure {
 }
 
 fn written(path: &Path) -> Option<Duration> {
-    fs::metadata(path).ok()?.modified().ok()?.duration_since(UNIX_EPOCH).ok()
+    fs::metadata(path)
+        .ok()?
+        .modified()
+        .ok()?
+        .duration_since(UNIX_EPOCH)
+        .ok()
 }

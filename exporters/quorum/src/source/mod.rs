@@ -4,10 +4,12 @@
 //! - [`etcd`]: the same for etcd, with the three requests of [`crate::parse::etcd`].
 //! - [`identity`]: the certificate and key for dqlite, read again when they are replaced.
 //! - [`raft`]: reads dqlite's data folder on this node.
-//! - [`microk8s`]: MicroK8s' files; [`node_files`] reads all of them, and what the kernel counts for its services.
+//! - [`microk8s`]: MicroK8s' files; [`node_files`] reads all of them, and what the kernel counts
+//!   for its services.
 //! - `kubernetes`: asks the API servers whether they are ready, and for the Nodes.
 //! - [`snapd`]: asks snapd which channel the snap follows.
-//! - [`peer_exporters`]: fetches the reports of the other nodes' exporters; [`cluster_secret`]: how they know each other.
+//! - [`peer_exporters`]: fetches the reports of the other nodes' exporters; [`cluster_secret`]: how
+//!   they know each other.
 //!
 //! All of it blocks, so it runs on the threads of background polls.
 
@@ -35,40 +37,63 @@ use nix::unistd::{Group, User, geteuid};
 /// The group of the strict snap.
 const STRICT_GROUP: &str = "snap_microk8s";
 
-/// Adds the user and the command that grants access, if the failure is `denied`. Any other failure is returned as it
-/// is.
+/// Adds the user and the command that grants access, if the failure is `denied`. Any other failure
+/// is returned as it is.
 ///
-/// MicroK8s lets its group read the datastore, its key and its locks, and renews that every five seconds
-/// (`microk8s-resources/wrappers/apiservice-kicker`). With CIS hardening only root may read them.
+/// MicroK8s lets its group read the datastore, its key and its locks, and renews that every five
+/// seconds (`microk8s-resources/wrappers/apiservice-kicker`). With CIS hardening only root may read
+/// them.
 #[must_use]
 pub fn with_hint(failure: Failure) -> Failure {
     if failure.kind != FailureKind::Denied {
         return failure;
     }
-    let why = failure.source.as_ref().map(|source| format!("{source}; ")).unwrap_or_default();
-    let strict = Group::from_name(STRICT_GROUP).ok().flatten().map(|group| group.gid.as_raw());
+    let why = failure
+        .source
+        .as_ref()
+        .map(|source| format!("{source}; "))
+        .unwrap_or_default();
+    let strict = Group::from_name(STRICT_GROUP)
+        .ok()
+        .flatten()
+        .map(|group| group.gid.as_raw());
     let group = group_of(Path::new(&failure.what), strict);
     failure.because(format!("{why}{}", hint(user().as_deref(), group)))
 }
 
-/// The group of MicroK8s: the strict snap has its own. It owns the file, or the nearest folder above it that can be seen.
+/// The group of MicroK8s: the strict snap has its own. It owns the file, or the nearest folder
+/// above it that can be seen.
 fn group_of(path: &Path, strict: Option<u32>) -> &'static str {
-    let owner = path.ancestors().find_map(|path| std::fs::metadata(path).ok()).map(|metadata| metadata.gid());
-    if strict.is_some() && strict == owner { STRICT_GROUP } else { "microk8s" }
+    let owner = path
+        .ancestors()
+        .find_map(|path| std::fs::metadata(path).ok())
+        .map(|metadata| metadata.gid());
+    if strict.is_some() && strict == owner {
+        STRICT_GROUP
+    } else {
+        "microk8s"
+    }
 }
 
 fn hint(user: Option<&str>, group: &str) -> String {
     let command = match user {
-        Some(user) => format!("`sudo usermod -aG {group} {user}` and a restart of the exporter grant it"),
+        Some(user) => {
+            format!("`sudo usermod -aG {group} {user}` and a restart of the exporter grant it")
+        }
         // Neither does a container know the names of users.
-        None => "`sudo gjallarhorn-exporter setup` grants it, and a container must run as root".to_owned(),
+        None => "`sudo gjallarhorn-exporter setup` grants it, and a container must run as root"
+            .to_owned(),
     };
     format!("{command} (a node with CIS hardening grants it to root alone)")
 }
 
-/// The name of the user that runs this program. That of a systemd service with `DynamicUser=` has none.
+/// The name of the user that runs this program. That of a systemd service with `DynamicUser=` has
+/// none.
 fn user() -> Option<String> {
-    User::from_uid(geteuid()).ok().flatten().map(|user| user.name)
+    User::from_uid(geteuid())
+        .ok()
+        .flatten()
+        .map(|user| user.name)
 }
 
 #[cfg(test)]
@@ -82,16 +107,31 @@ mod tests {
     #[test]
     fn the_group_of_the_strict_snap_is_named_if_it_owns_the_folder() {
         let folder = tempfile::tempdir().unwrap();
-        let (key, owner) = (folder.path().join("backend/cluster.key"), folder.path().metadata().unwrap().gid());
+        let (key, owner) = (
+            folder.path().join("backend/cluster.key"),
+            folder.path().metadata().unwrap().gid(),
+        );
         let groups = [Some(owner), Some(owner + 1), None].map(|strict| group_of(&key, strict));
         assert_eq!(groups, ["snap_microk8s", "microk8s", "microk8s"]);
     }
 
     #[test]
     fn only_a_denied_failure_names_the_command() {
-        let failed = |kind: io::ErrorKind| chain(&with_hint(Failure::io("read", Path::new("/x"), kind.into())));
+        let failed = |kind: io::ErrorKind| {
+            chain(&with_hint(Failure::io(
+                "read",
+                Path::new("/x"),
+                kind.into(),
+            )))
+        };
         let denied = failed(io::ErrorKind::PermissionDenied);
-        assert!(denied.starts_with("read /x: denied: permission denied; `sudo usermod -aG microk8s "), "{denied}");
-        assert_eq!(failed(io::ErrorKind::NotFound), "read /x: absent: entity not found");
+        assert!(
+            denied.starts_with("read /x: denied: permission denied; `sudo usermod -aG microk8s "),
+            "{denied}"
+        );
+        assert_eq!(
+            failed(io::ErrorKind::NotFound),
+            "read /x: absent: entity not found"
+        );
     }
 }

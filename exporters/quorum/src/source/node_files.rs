@@ -1,7 +1,8 @@
-//! Everything that MicroK8s' files and the kernel say about this node. Each file is read by itself, and may fail by itself.
+//! Everything that MicroK8s' files and the kernel say about this node. Each file is read by itself,
+//! and may fail by itself.
 //!
-//! A service that does not run has no control group, which is no failure. A kernel may not count memory
-//! (`cgroup_disable=memory`) or pressure (`psi=0`); then only these values are missing.
+//! A service that does not run has no control group, which is no failure. A kernel may not count
+//! memory (`cgroup_disable=memory`) or pressure (`psi=0`); then only these values are missing.
 
 #[cfg(test)]
 mod tests;
@@ -22,7 +23,12 @@ use crate::parse::cgroup;
 use crate::parse::files::{self, Info, Lock};
 
 /// The certificates that are always items of the source.
-const MAIN_CERTIFICATES: [&str; 4] = ["cluster.crt", "server.crt", "ca.crt", "front-proxy-client.crt"];
+const MAIN_CERTIFICATES: [&str; 4] = [
+    "cluster.crt",
+    "server.crt",
+    "ca.crt",
+    "front-proxy-client.crt",
+];
 /// A host name has at most 64 bytes.
 const HOST_LIMIT: usize = 1024;
 
@@ -32,7 +38,8 @@ pub(crate) struct NodeFiles {
     pub(crate) kind: NodeKind,
     /// dqlite's data folder.
     pub(crate) backend: PathBuf,
-    /// `absent` on a node that does not use dqlite, whatever is left in its data folder. So is `cluster_yaml`.
+    /// `absent` on a node that does not use dqlite, whatever is left in its data folder. So is
+    /// `cluster_yaml`.
     pub(crate) info: Result<Info, Failure>,
     pub(crate) cluster_yaml: Result<ClusterYaml, Failure>,
     pub(crate) locks: Result<BTreeSet<Lock>, Failure>,
@@ -46,7 +53,8 @@ pub(crate) struct NodeFiles {
     /// The services that are running.
     pub(crate) services: Result<Vec<ServiceUsage>, Failure>,
     pub(crate) host: Result<String, Failure>,
-    /// Whether the address in `info.yaml` belongs to this machine; `None` if it is a name, or unknown.
+    /// Whether the address in `info.yaml` belongs to this machine; `None` if it is a name, or
+    /// unknown.
     pub(crate) address_local: Option<bool>,
 }
 
@@ -62,13 +70,20 @@ impl NodeFiles {
         };
         NodeFiles {
             kind,
-            api_servers: if kind == NodeKind::Worker { microk8s.api_servers().unwrap_or_default() } else { Vec::new() },
+            api_servers: if kind == NodeKind::Worker {
+                microk8s.api_servers().unwrap_or_default()
+            } else {
+                Vec::new()
+            },
             backend: microk8s.backend(),
             address_local: info.as_ref().ok().and_then(|info| is_local(&info.address)),
             info,
             cluster_yaml,
             locks,
-            certificates: kind.certificates().map(|file| (file, microk8s.certificate(file))).collect(),
+            certificates: kind
+                .certificates()
+                .map(|file| (file, microk8s.certificate(file)))
+                .collect(),
             api_address: microk8s.api_address(),
             snap: microk8s.snap(),
             aio: microk8s.aio(),
@@ -77,17 +92,26 @@ impl NodeFiles {
         }
     }
 
-    /// The name of each file, and why it could not be read. Files that MicroK8s need not have are left out if they are
-    /// absent.
+    /// The name of each file, and why it could not be read. Files that MicroK8s need not have are
+    /// left out if they are absent.
     pub(crate) fn outcomes(&self) -> Vec<(&'static str, Option<&Failure>)> {
-        let mut outcomes =
-            vec![("info.yaml", self.info.as_ref().err()), ("cluster.yaml", self.cluster_yaml.as_ref().err())];
+        let mut outcomes = vec![
+            ("info.yaml", self.info.as_ref().err()),
+            ("cluster.yaml", self.cluster_yaml.as_ref().err()),
+        ];
         outcomes.retain(|_| self.kind == NodeKind::Dqlite);
-        let locks = [("var/lock", self.locks.as_ref().err()), ("snap.yaml", self.snap.as_ref().err())];
-        let certificates = self.certificates.iter().map(|(file, read)| (*file, read.as_ref().err()));
+        let locks = [
+            ("var/lock", self.locks.as_ref().err()),
+            ("snap.yaml", self.snap.as_ref().err()),
+        ];
+        let certificates = self
+            .certificates
+            .iter()
+            .map(|(file, read)| (*file, read.as_ref().err()));
         let is_absent = |failure: &Failure| failure.kind == FailureKind::Absent;
         let optional = locks.into_iter().chain(certificates);
-        // Each item adds twenty series, so the other certificates are items only while they cannot be read.
+        // Each item adds twenty series, so the other certificates are items only while they cannot
+        // be read.
         let is_item = |(file, failure): &(&str, Option<&Failure>)| match failure {
             Some(failure) => !is_absent(failure),
             None => !file.ends_with(".crt") || MAIN_CERTIFICATES.contains(file),
@@ -106,9 +130,22 @@ impl NodeFiles {
         };
         let mut pressure = services.iter().flat_map(|service| &service.pressure);
         vec![
-            ("cpu.stat", services.iter().find_map(|service| service.cpu.as_ref().err())),
-            ("memory.current", services.iter().find_map(|service| service.memory.as_ref().err())),
-            ("pressure", pressure.find_map(|(_, time)| time.as_ref().err())),
+            (
+                "cpu.stat",
+                services
+                    .iter()
+                    .find_map(|service| service.cpu.as_ref().err()),
+            ),
+            (
+                "memory.current",
+                services
+                    .iter()
+                    .find_map(|service| service.memory.as_ref().err()),
+            ),
+            (
+                "pressure",
+                pressure.find_map(|(_, time)| time.as_ref().err()),
+            ),
         ]
     }
 }
@@ -138,7 +175,8 @@ pub(crate) struct ServiceUsage {
     pub cpu: Result<Duration, Failure>,
     /// Bytes of memory, including the page cache of its files.
     pub memory: Result<u64, Failure>,
-    /// Time since the start in which some process waited for a resource, in the order of [`RESOURCES`].
+    /// Time since the start in which some process waited for a resource, in the order of
+    /// [`RESOURCES`].
     pub pressure: Vec<(&'static str, Result<Duration, Failure>)>,
 }
 
@@ -150,21 +188,41 @@ pub(crate) fn read_usage(root: &Path) -> Result<Vec<ServiceUsage>, Failure> {
     let groups = root.join(GROUPS);
     // Every control group of version 2 has this file, and none of version 1.
     bounded::read(&groups.join("cgroup.controllers"), LIMIT_BYTES).map_err(|failure| {
-        Failure::new(failure.kind, "find", "the kernel's counts (control groups of version 2)").because(chain(&failure))
+        Failure::new(
+            failure.kind,
+            "find",
+            "the kernel's counts (control groups of version 2)",
+        )
+        .because(chain(&failure))
     })?;
-    Ok(SERVICES.iter().filter_map(|service| usage(&groups, service)).collect())
+    Ok(SERVICES
+        .iter()
+        .filter_map(|service| usage(&groups, service))
+        .collect())
 }
 
 fn usage(groups: &Path, service: &'static str) -> Option<ServiceUsage> {
     let group = groups.join(format!("snap.microk8s.daemon-{service}.service"));
     let cpu = read(&group.join("cpu.stat"), cgroup::cpu);
-    if cpu.as_ref().is_err_and(|failure| failure.kind == FailureKind::Absent) {
+    if cpu
+        .as_ref()
+        .is_err_and(|failure| failure.kind == FailureKind::Absent)
+    {
         return None;
     }
     let memory = read(&group.join("memory.current"), files::number);
-    let pressure =
-        |resource: &&'static str| (*resource, read(&group.join(format!("{resource}.pressure")), cgroup::waited));
-    Some(ServiceUsage { service, cpu, memory, pressure: RESOURCES.iter().map(pressure).collect() })
+    let pressure = |resource: &&'static str| {
+        (
+            *resource,
+            read(&group.join(format!("{resource}.pressure")), cgroup::waited),
+        )
+    };
+    Some(ServiceUsage {
+        service,
+        cpu,
+        memory,
+        pressure: RESOURCES.iter().map(pressure).collect(),
+    })
 }
 
 fn read<T, E>(path: &Path, parse: impl FnOnce(&str) -> Result<T, E>) -> Result<T, Failure>
@@ -172,6 +230,7 @@ where
     E: std::error::Error + Send + Sync + 'static,
 {
     let text = bounded::read_text(path, LIMIT_BYTES)?;
-    parse(&text)
-        .map_err(|error| Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error))
+    parse(&text).map_err(|error| {
+        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
+    })
 }

@@ -1,7 +1,9 @@
-//! The exporters of the other nodes. Each reports what only it can see: its own disk, and which members it can reach.
+//! The exporters of the other nodes. Each reports what only it can see: its own disk, and which
+//! members it can reach.
 //!
-//! A voter with a full disk answers dqlite requests like a healthy one. The exporter on its host sees the disk and
-//! reports it as [`ExporterReport`] under `/v1/quorum`. Without the reports some answers are "cannot tell".
+//! A voter with a full disk answers dqlite requests like a healthy one. The exporter on its host
+//! sees the disk and reports it as [`ExporterReport`] under `/v1/quorum`. Without the reports some
+//! answers are "cannot tell".
 
 mod discovery;
 mod report;
@@ -26,7 +28,8 @@ pub use report::{ApprovedStopReport, DiskReport, ExporterReport, LogSyncReport, 
 
 /// The HTTP path of the report.
 pub const PATH: &str = "/v1/quorum";
-/// The HTTP path for requests that are signed with the cluster's secret: for the report, or with `node` for `safe-to-stop`.
+/// The HTTP path for requests that are signed with the cluster's secret: for the report, or with
+/// `node` for `safe-to-stop`.
 pub const MEMBERS_PATH: &str = "/v1/quorum/members";
 /// The query parameter with which the exporter on a worker names its host.
 pub const WORKER: &str = "worker";
@@ -34,7 +37,8 @@ pub const WORKER: &str = "worker";
 pub const FRESH: &str = "anew";
 /// The version of the report's format.
 pub const VERSION: u32 = 2;
-/// The oldest version that is read and served. Its reports lack the fields that have a default, so they never confirm a write.
+/// The oldest version that is read and served. Its reports lack the fields that have a default, so
+/// they never confirm a write.
 pub const OLDEST_VERSION: u32 = 1;
 /// The query parameter with the newest version that the client reads.
 pub const ACCEPTS: &str = "version";
@@ -63,7 +67,9 @@ pub(super) struct OwnRuntime(Option<Runtime>);
 
 impl OwnRuntime {
     pub(super) fn new() -> std::io::Result<OwnRuntime> {
-        Ok(OwnRuntime(Some(Builder::new_current_thread().enable_all().build()?)))
+        Ok(OwnRuntime(Some(
+            Builder::new_current_thread().enable_all().build()?,
+        )))
     }
 
     pub(super) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
@@ -83,25 +89,42 @@ impl Drop for OwnRuntime {
 }
 
 impl PeerExporters {
-    /// A client that gives each exporter `timeout` for its report, and four times as long if it probes the members
-    /// first. Blocks.
+    /// A client that gives each exporter `timeout` for its report, and four times as long if it
+    /// probes the members first. Blocks.
     ///
     /// # Errors
-    /// A file of the configuration cannot be read, or the async runtime or the HTTP client cannot be created.
+    /// A file of the configuration cannot be read, or the async runtime or the HTTP client cannot
+    /// be created.
     pub fn new(timeout: Duration, config: &Exporters) -> Result<PeerExporters, Failure> {
         let settings = Settings {
             deadline: 4 * timeout,
             body_limit: BODY_LIMIT,
-            extra_roots: config.ca_file.as_deref().map(|path| bounded::read(path, BODY_LIMIT)).transpose()?,
+            extra_roots: config
+                .ca_file
+                .as_deref()
+                .map(|path| bounded::read(path, BODY_LIMIT))
+                .transpose()?,
             plain_anywhere: true,
             ..Settings::default()
         };
-        let credentials = config.credentials_file.as_ref().map(|file| file.read_private(&environment)).transpose()?;
-        let basic = |pair: Secret| Secret::new(format!("Basic {}", BASE64_STANDARD.encode(pair.reveal())));
+        let credentials = config
+            .credentials_file
+            .as_ref()
+            .map(|file| file.read_private(&environment))
+            .transpose()?;
+        let basic =
+            |pair: Secret| Secret::new(format!("Basic {}", BASE64_STANDARD.encode(pair.reveal())));
         let client = Client::new(settings).map_err(|error| start_failed().because(error))?;
         let runtime = OwnRuntime::new().map_err(|error| start_failed().because(error))?;
         let (config, discovery) = (config.clone(), Discovery::new(4 * timeout)?);
-        Ok(PeerExporters { timeout, config, client, discovery, authorization: credentials.map(basic), runtime })
+        Ok(PeerExporters {
+            timeout,
+            config,
+            client,
+            discovery,
+            authorization: credentials.map(basic),
+            runtime,
+        })
     }
 
     /// Runs another future on the client's runtime. Blocks.
@@ -109,16 +132,27 @@ impl PeerExporters {
         self.runtime.block_on(future)
     }
 
-    /// Fetches the reports of all exporters at these URLs (`http://HOST:PORT`) at the same time, and returns them
-    /// sorted by URL. With `fresh` each exporter probes all members and reads its disk before it reports. Blocks for at
-    /// most the timeout.
+    /// Fetches the reports of all exporters at these URLs (`http://HOST:PORT`) at the same time,
+    /// and returns them sorted by URL. With `fresh` each exporter probes all members and reads its
+    /// disk before it reports. Blocks for at most the timeout.
     pub fn fetch_all(&self, urls: &[String], fresh: bool) -> Reports {
         let (query, timeout) = self.request(fresh);
-        self.block_on(fetch_urls(&self.client, urls, self.authorization.as_ref(), &query, timeout))
+        self.block_on(fetch_urls(
+            &self.client,
+            urls,
+            self.authorization.as_ref(),
+            &query,
+            timeout,
+        ))
     }
 
     /// The same for the exporters on these hosts, and those that the configuration names.
-    pub fn fetch_everywhere(&mut self, hosts: &[String], secret: Option<Arc<ClusterSecret>>, fresh: bool) -> Reports {
+    pub fn fetch_everywhere(
+        &mut self,
+        hosts: &[String],
+        secret: Option<Arc<ClusterSecret>>,
+        fresh: bool,
+    ) -> Reports {
         let (query, timeout) = self.request(fresh);
         self.discovery.set_secret(secret);
         self.ask_everywhere(hosts, &query, timeout)
@@ -127,7 +161,11 @@ impl PeerExporters {
     /// Tells them that this host is a worker. Blocks for at most the timeout.
     pub fn name_worker(&mut self, hosts: &[String], name: &str) {
         self.discovery.set_secret(None);
-        self.ask_everywhere(hosts, &format!("{ACCEPTS}={VERSION}&{WORKER}={name}"), self.timeout);
+        self.ask_everywhere(
+            hosts,
+            &format!("{ACCEPTS}={VERSION}&{WORKER}={name}"),
+            self.timeout,
+        );
     }
 
     fn request(&self, fresh: bool) -> (String, Duration) {
@@ -146,14 +184,30 @@ impl PeerExporters {
         };
         let mut urls = config.addresses.clone();
         if config.has_credentials() {
-            let scheme = if config.ca_file.is_some() { "https" } else { "http" };
-            urls.extend(ports.drain(..).flat_map(|port| hosts.iter().map(move |host| url(scheme, host, port))));
+            let scheme = if config.ca_file.is_some() {
+                "https"
+            } else {
+                "http"
+            };
+            urls.extend(
+                ports
+                    .drain(..)
+                    .flat_map(|port| hosts.iter().map(move |host| url(scheme, host, port))),
+            );
         }
         urls.sort();
         urls.dedup();
-        let described = fetch_urls(&self.client, &urls, self.authorization.as_ref(), query, timeout);
+        let described = fetch_urls(
+            &self.client,
+            &urls,
+            self.authorization.as_ref(),
+            query,
+            timeout,
+        );
         let found = self.discovery.fetch_all((hosts, &ports), query, timeout);
-        let (mut reports, found) = self.runtime.block_on(async { tokio::join!(described, found) });
+        let (mut reports, found) = self
+            .runtime
+            .block_on(async { tokio::join!(described, found) });
         reports.extend(found);
         reports.sort_by(|(one, _), (other, _)| one.cmp(other));
         reports
@@ -173,9 +227,14 @@ async fn fetch_urls(
     let requests = urls.iter().take(MAX_EXPORTERS).cloned().map(|url| {
         let (client, path, user) = (client.clone(), format!("{PATH}?{query}"), user.cloned());
         async move {
-            let response = timeout(deadline, get(&client, &url, &path, user.as_ref().map(Secret::reveal))).await;
+            let response = timeout(
+                deadline,
+                get(&client, &url, &path, user.as_ref().map(Secret::reveal)),
+            )
+            .await;
             let response = response.unwrap_or_else(|_| Err(failed(FailureKind::Timeout, &url)));
-            let report = response.and_then(|response| read_report(response.status, &response.body, &url));
+            let report =
+                response.and_then(|response| read_report(response.status, &response.body, &url));
             (url, report)
         }
     });
@@ -188,26 +247,38 @@ async fn fetch_urls(
     reports
 }
 
-async fn get(client: &Client, url: &str, path: &str, authorization: Option<&str>) -> Result<Response, Failure> {
+async fn get(
+    client: &Client,
+    url: &str,
+    path: &str,
+    authorization: Option<&str>,
+) -> Result<Response, Failure> {
     let request = Request::new(Method::GET, &format!("{}{path}", url.trim_end_matches('/')));
     let request = request.and_then(|request| match authorization {
         Some(authorization) => request.header("authorization", authorization),
         None => Ok(request),
     });
     let request = request.map_err(|error| failed(FailureKind::Malformed, url).because(error))?;
-    client.send(request).await.map_err(|error| failed(failure_kind(&error), url).because(error))
+    client
+        .send(request)
+        .await
+        .map_err(|error| failed(failure_kind(&error), url).because(error))
 }
 
 fn read_report(status: u16, body: &[u8], url: &str) -> Result<ExporterReport, Failure> {
     let failed = |kind| failed(kind, url);
     match status {
         200 => {}
-        401 => return Err(failed(FailureKind::Denied).because("it needs another `credentials-file`")),
-        404 => return Err(failed(FailureKind::Absent).because("the role quorum does not run there")),
+        401 => {
+            return Err(failed(FailureKind::Denied).because("it needs another `credentials-file`"));
+        }
+        404 => {
+            return Err(failed(FailureKind::Absent).because("the role quorum does not run there"));
+        }
         status => return Err(failed(FailureKind::Refused).because(format!("status {status}"))),
     }
-    let report: ExporterReport =
-        serde_json::from_slice(body).map_err(|error| failed(FailureKind::Malformed).because(error))?;
+    let report: ExporterReport = serde_json::from_slice(body)
+        .map_err(|error| failed(FailureKind::Malformed).because(error))?;
     if (OLDEST_VERSION..=VERSION).contains(&report.version) {
         Ok(report)
     } else {
@@ -216,7 +287,11 @@ fn read_report(status: u16, body: &[u8], url: &str) -> Result<ExporterReport, Fa
 }
 
 pub(crate) fn url(scheme: &str, host: &str, port: u16) -> String {
-    if host.contains(':') { format!("{scheme}://[{host}]:{port}") } else { format!("{scheme}://{host}:{port}") }
+    if host.contains(':') {
+        format!("{scheme}://[{host}]:{port}")
+    } else {
+        format!("{scheme}://{host}:{port}")
+    }
 }
 
 fn failed(kind: FailureKind, url: &str) -> Failure {
@@ -224,7 +299,11 @@ fn failed(kind: FailureKind, url: &str) -> Failure {
 }
 
 fn start_failed() -> Failure {
-    Failure::new(FailureKind::Refused, "start", "the client of other exporters")
+    Failure::new(
+        FailureKind::Refused,
+        "start",
+        "the client of other exporters",
+    )
 }
 
 pub(super) fn failure_kind(error: &Error) -> FailureKind {

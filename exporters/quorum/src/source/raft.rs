@@ -1,8 +1,10 @@
-//! Reads dqlite's data folder: Raft term and vote, the last index of the log, gaps, snapshots, free space.
+//! Reads dqlite's data folder: Raft term and vote, the last index of the log, gaps, snapshots, free
+//! space.
 //!
-//! dqlite need not answer for this; it may be dead or frozen. It is not disturbed either: files are opened for reading and
-//! never locked. They change while they are read (an open segment becomes a closed one, old ones are deleted), so the folder is
-//! read again if its list of files changed meanwhile.
+//! dqlite need not answer for this; it may be dead or frozen. It is not disturbed either: files are
+//! opened for reading and never locked. They change while they are read (an open segment becomes a
+//! closed one, old ones are deleted), so the folder is read again if its list of files changed
+//! meanwhile.
 
 mod damage;
 mod file;
@@ -78,7 +80,8 @@ pub struct LogEnd {
 pub struct Space {
     /// Free for ordinary users.
     pub free: u64,
-    /// Free for root, which includes the blocks that are reserved for it. MicroK8s runs dqlite as root.
+    /// Free for root, which includes the blocks that are reserved for it. MicroK8s runs dqlite as
+    /// root.
     pub free_for_root: u64,
     /// The whole file system.
     pub size: u64,
@@ -88,7 +91,10 @@ impl DataFolder {
     /// The folder at `path`; nothing is read yet.
     #[must_use]
     pub fn new(path: &Path) -> DataFolder {
-        DataFolder { path: path.to_owned(), walks: BTreeMap::new() }
+        DataFolder {
+            path: path.to_owned(),
+            walks: BTreeMap::new(),
+        }
     }
 
     /// The path of the folder.
@@ -100,8 +106,8 @@ impl DataFolder {
     /// Reads the folder. Blocks for as long as the file system does.
     ///
     /// # Errors
-    /// `absent`, `denied`, `refused` if the folder cannot be listed; `oversized` if it has more than 20,000
-    /// files; `timeout` if it changed during each of fifty attempts.
+    /// `absent`, `denied`, `refused` if the folder cannot be listed; `oversized` if it has more
+    /// than 20,000 files; `timeout` if it changed during each of fifty attempts.
     pub fn read(&mut self) -> Result<Store, Failure> {
         for _ in 0..ATTEMPTS {
             let names = file::list(&self.path).map_err(with_hint)?;
@@ -109,14 +115,20 @@ impl DataFolder {
                 return Ok(store);
             }
         }
-        Err(Failure::new(FailureKind::Timeout, "read", self.path.display().to_string())
-            .because("its files change faster than they can be read"))
+        Err(Failure::new(
+            FailureKind::Timeout,
+            "read",
+            self.path.display().to_string(),
+        )
+        .because("its files change faster than they can be read"))
     }
 
     /// Reads the folder once; `None` if its list of files changed meanwhile.
     fn try_read(&mut self, names: &FileNames) -> Result<Option<Store>, Failure> {
         let listing = Listing::of(names.iter());
-        let Some(bytes) = file::total_size(&self.path, names) else { return Ok(None) };
+        let Some(bytes) = file::total_size(&self.path, names) else {
+            return Ok(None);
+        };
         let log = match find_end(&self.path, &listing, &mut self.walks) {
             Outcome::FolderChanged => return Ok(None),
             Outcome::Found(log) => log.map_err(with_hint),
@@ -125,8 +137,8 @@ impl DataFolder {
         let snapshot_path = snapshot.map(|snapshot| file::snapshot_path(&self.path, snapshot));
         let snapshot_written = snapshot_path.as_deref().and_then(file::modified);
         let database_bytes = snapshot_path.map(|path| database_bytes(&path).map_err(with_hint));
-        // Listing a large folder takes several system calls, so a file that was renamed meanwhile may be missing in the
-        // list.
+        // Listing a large folder takes several system calls, so a file that was renamed meanwhile
+        // may be missing in the list.
         if file::list(&self.path)? != *names {
             return Ok(None);
         }
@@ -146,7 +158,8 @@ impl DataFolder {
     }
 }
 
-/// The newer of the two metadata files. One that is being written looks truncated, and is read again.
+/// The newer of the two metadata files. One that is being written looks truncated, and is read
+/// again.
 fn metadata(folder: &Path) -> Result<Option<Metadata>, Failure> {
     let mut newest = None;
     for _ in 0..METADATA_ATTEMPTS {
@@ -170,7 +183,9 @@ fn metadata(folder: &Path) -> Result<Option<Metadata>, Failure> {
 }
 
 fn newer(one: Option<Metadata>, other: Option<Metadata>) -> Option<Metadata> {
-    one.into_iter().chain(other).max_by_key(|metadata| metadata.version)
+    one.into_iter()
+        .chain(other)
+        .max_by_key(|metadata| metadata.version)
 }
 
 /// The size of the database in a snapshot, from the first bytes of the file.
@@ -206,7 +221,11 @@ enum Outcome {
 
 /// Finds the end of the log. `walks` says how far each segment was read before, and is updated.
 fn find_end(folder: &Path, listing: &Listing, walks: &mut BTreeMap<FileId, Walk>) -> Outcome {
-    let mut reader = Reader { folder, walks, visited: BTreeSet::new() };
+    let mut reader = Reader {
+        folder,
+        walks,
+        visited: BTreeSet::new(),
+    };
     let end = match reader.find_end(listing) {
         Err(ReadError::FolderChanged) => return Outcome::FolderChanged,
         Err(ReadError::Failed(failure)) => Err(failure),
@@ -233,9 +252,13 @@ impl Reader<'_> {
         let (mut entries, mut term, mut has_room) = (0_u64, None, false);
         for counter in &listing.open {
             let walk = match self.walk(&format!("open-{counter}")) {
-                // Only dqlite can read a new segment until MicroK8s gives its group access, within five seconds. If the
-                // segment before still has room, the new one is empty.
-                Err(ReadError::Failed(failure)) if failure.kind == FailureKind::Denied && has_room => continue,
+                // Only dqlite can read a new segment until MicroK8s gives its group access, within
+                // five seconds. If the segment before still has room, the new one is empty.
+                Err(ReadError::Failed(failure))
+                    if failure.kind == FailureKind::Denied && has_room =>
+                {
+                    continue;
+                }
                 walk => walk?,
             };
             entries = entries.saturating_add(walk.entries);
@@ -252,8 +275,13 @@ impl Reader<'_> {
 
     /// The term of the last entry that is not in an open segment.
     fn settled_term(&mut self, listing: &Listing) -> Result<Option<u64>, ReadError> {
-        let closed = listing.closed.last().filter(|(_, last)| *last == listing.settled());
-        let Some((first, last)) = closed else { return Ok(listing.snapshot().map(|snapshot| snapshot.term)) };
+        let closed = listing
+            .closed
+            .last()
+            .filter(|(_, last)| *last == listing.settled());
+        let Some((first, last)) = closed else {
+            return Ok(listing.snapshot().map(|snapshot| snapshot.term));
+        };
         let walk = self.walk(&format!("{first:016}-{last:016}"))?;
         let is_complete = walk.entries == last - first + 1;
         Ok(walk.term.filter(|_| is_complete))
@@ -273,14 +301,24 @@ impl Reader<'_> {
             let walk = segment::walk(&mut segment, earlier).map_err(failed)?;
             self.walks.insert(segment.id, walk);
             match walk.end {
-                segment::End::EndOfFile | segment::End::Unwritten | segment::End::Incomplete => return Ok(walk),
+                segment::End::EndOfFile | segment::End::Unwritten | segment::End::Incomplete => {
+                    return Ok(walk);
+                }
                 segment::End::LimitReached => earlier = Some(walk),
                 segment::End::UnknownFormat(format) => {
-                    return Err(unreadable(&path, FailureKind::Unsupported, format!("disk format {format}")));
+                    return Err(unreadable(
+                        &path,
+                        FailureKind::Unsupported,
+                        format!("disk format {format}"),
+                    ));
                 }
             }
         }
-        Err(unreadable(&path, FailureKind::Oversized, "more batches than a segment can hold".into()))
+        Err(unreadable(
+            &path,
+            FailureKind::Oversized,
+            "more batches than a segment can hold".into(),
+        ))
     }
 }
 

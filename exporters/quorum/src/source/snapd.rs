@@ -1,4 +1,5 @@
-//! Asks snapd which channel MicroK8s' snap follows. The channel is in no file that other users than root may read.
+//! Asks snapd which channel MicroK8s' snap follows. The channel is in no file that other users than
+//! root may read.
 //!
 //! One HTTP request over snapd's socket, which every user may send.
 
@@ -23,8 +24,8 @@ const LIMIT: usize = 512 * 1024;
 /// The channel that MicroK8s' snap follows; empty if it follows none. Blocks for at most `timeout`.
 ///
 /// # Errors
-/// `absent` without snapd or without that snap; `denied`, `refused` as snapd or the system says; `timeout`;
-/// `oversized`; `malformed` if the response is invalid.
+/// `absent` without snapd or without that snap; `denied`, `refused` as snapd or the system says;
+/// `timeout`; `oversized`; `malformed` if the response is invalid.
 pub fn channel(root: &Path, timeout: Duration) -> Result<String, Failure> {
     let socket = root.join(SOCKET);
     let response = request(&socket, timeout)?;
@@ -35,7 +36,12 @@ pub fn channel(root: &Path, timeout: Duration) -> Result<String, Failure> {
             ResponseError::Status(_) => FailureKind::Refused,
             ResponseError::Malformed(_) => FailureKind::Malformed,
         };
-        Failure::new(kind, "ask for the snap microk8s", socket.display().to_string()).because(error)
+        Failure::new(
+            kind,
+            "ask for the snap microk8s",
+            socket.display().to_string(),
+        )
+        .because(error)
     })
 }
 
@@ -44,20 +50,33 @@ fn request(socket: &Path, timeout: Duration) -> Result<Vec<u8>, Failure> {
     let began = Timestamp::now();
     let failed = |error: io::Error| match error.kind() {
         // A socket reports a timeout as `WouldBlock`.
-        io::ErrorKind::WouldBlock => Failure::new(FailureKind::Timeout, "ask", socket.display().to_string()),
+        io::ErrorKind::WouldBlock => {
+            Failure::new(FailureKind::Timeout, "ask", socket.display().to_string())
+        }
         _ => Failure::io("ask", socket, error),
     };
     let mut stream = connect(socket).map_err(failed)?;
-    stream.set_write_timeout(Some(timeout)).and_then(|()| stream.write_all(REQUEST)).map_err(failed)?;
+    stream
+        .set_write_timeout(Some(timeout))
+        .and_then(|()| stream.write_all(REQUEST))
+        .map_err(failed)?;
     let (mut response, mut buffer) = (Vec::new(), [0; 8192]);
     loop {
         // A read timeout of zero is an error.
-        let left = timeout.saturating_sub(began.elapsed()).max(Duration::from_millis(1));
-        let length = stream.set_read_timeout(Some(left)).and_then(|()| stream.read(&mut buffer)).map_err(failed)?;
+        let left = timeout
+            .saturating_sub(began.elapsed())
+            .max(Duration::from_millis(1));
+        let length = stream
+            .set_read_timeout(Some(left))
+            .and_then(|()| stream.read(&mut buffer))
+            .map_err(failed)?;
         response.extend_from_slice(buffer.get(..length).unwrap_or(&buffer));
         if response.len() > LIMIT {
             let why = format!("more than {LIMIT} bytes");
-            return Err(Failure::new(FailureKind::Oversized, "ask", socket.display().to_string()).because(why));
+            return Err(
+                Failure::new(FailureKind::Oversized, "ask", socket.display().to_string())
+                    .because(why),
+            );
         }
         if length == 0 {
             return Ok(response);

@@ -1,6 +1,8 @@
-//! The counters of the kernel module: the ARC, the ZIL, the write throttle, and the I/O of the datasets that the configuration names.
+//! The counters of the kernel module: the ARC, the ZIL, the write throttle, and the I/O of the
+//! datasets that the configuration names.
 //!
-//! Their files take no lock of a pool. They are read with the pool status and not at each scrape, which keeps a scrape cheap.
+//! Their files take no lock of a pool. They are read with the pool status and not at each scrape,
+//! which keeps a scrape cheap.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -27,27 +29,42 @@ const SERIES_LIMIT: usize = 4000;
 type Observe = fn(&Counters<'_>, &mut SnapshotBuilder);
 
 /// The files of the module as a whole.
-pub(crate) const FILES: [(&str, Observe); 3] = [("arcstats", arc), ("zil", zil), ("dmu_tx", throttle)];
+pub(crate) const FILES: [(&str, Observe); 3] =
+    [("arcstats", arc), ("zil", zil), ("dmu_tx", throttle)];
 
-/// Reads the counters and reports how that went. Without the module, which the source `kstat` reports, there is no such source.
+/// Reads the counters and reports how that went. Without the module, which the source `kstat`
+/// reports, there is no such source.
 pub(crate) fn round(zfs: &Zfs, now: Timestamp) {
     let (began, folder) = (Timestamp::now(), zfs.machine.root().join(FOLDER));
     let mut out = Snapshot::builder(SERIES_LIMIT);
-    let mut outcomes: Vec<_> =
-        FILES.iter().map(|(name, observe)| read(&folder.join(name), |counters| observe(counters, &mut out))).collect();
+    let mut outcomes: Vec<_> = FILES
+        .iter()
+        .map(|(name, observe)| read(&folder.join(name), |counters| observe(counters, &mut out)))
+        .collect();
     outcomes.extend(datasets(&folder, &zfs.config.dataset_io, &mut out));
-    outcomes.retain(|outcome| !outcome.as_ref().is_err_and(|failure| failure.kind == FailureKind::Absent));
+    outcomes.retain(|outcome| {
+        !outcome
+            .as_ref()
+            .is_err_and(|failure| failure.kind == FailureKind::Absent)
+    });
     if outcomes.is_empty() {
         zfs.results.withdraw(COUNTERS, "");
     } else {
         zfs.results.put(COUNTERS, "", now, out.finish());
-        zfs.results.report(COUNTERS, "", began, outcomes.iter().find_map(|outcome| outcome.as_ref().err()));
+        zfs.results.report(
+            COUNTERS,
+            "",
+            began,
+            outcomes.iter().find_map(|outcome| outcome.as_ref().err()),
+        );
     }
 }
 
 fn read<T>(path: &Path, take: impl FnOnce(&Counters<'_>) -> T) -> Result<T, Failure> {
     let text = bounded::read_text(path, FILE_LIMIT)?;
-    let malformed = |error| Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error);
+    let malformed = |error| {
+        Failure::new(FailureKind::Malformed, "read", path.display().to_string()).because(error)
+    };
     Ok(take(&Counters::parse(&text).map_err(malformed)?))
 }
 
@@ -62,13 +79,23 @@ fn arc(counters: &Counters<'_>, out: &mut SnapshotBuilder) {
         out.push_some(family, [], counters.number(name));
     }
     for request in f::REQUESTS {
-        out.push_some(&f::ARC_HITS, [request], counters.number(&format!("{request}_hits")));
-        out.push_some(&f::ARC_MISSES, [request], counters.number(&format!("{request}_misses")));
+        out.push_some(
+            &f::ARC_HITS,
+            [request],
+            counters.number(&format!("{request}_hits")),
+        );
+        out.push_some(
+            &f::ARC_MISSES,
+            [request],
+            counters.number(&format!("{request}_misses")),
+        );
     }
     if counters.number("l2_asize").is_some_and(|size| size > 0) {
-        for (family, name) in
-            [(&f::L2ARC_SIZE_BYTES, "l2_asize"), (&f::L2ARC_HITS, "l2_hits"), (&f::L2ARC_MISSES, "l2_misses")]
-        {
+        for (family, name) in [
+            (&f::L2ARC_SIZE_BYTES, "l2_asize"),
+            (&f::L2ARC_HITS, "l2_hits"),
+            (&f::L2ARC_MISSES, "l2_misses"),
+        ] {
             out.push_some(family, [], counters.number(name));
         }
     }
@@ -76,16 +103,29 @@ fn arc(counters: &Counters<'_>, out: &mut SnapshotBuilder) {
 
 fn zil(counters: &Counters<'_>, out: &mut SnapshotBuilder) {
     out.push_some(&f::ZIL_COMMITS, [], counters.number("zil_commit_count"));
-    out.push_some(&f::ZIL_WRITTEN_BYTES, ["normal"], counters.number("zil_itx_metaslab_normal_bytes"));
-    out.push_some(&f::ZIL_WRITTEN_BYTES, ["log"], counters.number("zil_itx_metaslab_slog_bytes"));
+    out.push_some(
+        &f::ZIL_WRITTEN_BYTES,
+        ["normal"],
+        counters.number("zil_itx_metaslab_normal_bytes"),
+    );
+    out.push_some(
+        &f::ZIL_WRITTEN_BYTES,
+        ["log"],
+        counters.number("zil_itx_metaslab_slog_bytes"),
+    );
 }
 
 fn throttle(counters: &Counters<'_>, out: &mut SnapshotBuilder) {
     out.push_some(&f::WRITE_DELAYS, [], counters.number("dmu_tx_dirty_delay"));
 }
 
-/// Adds the I/O of the `wanted` datasets and of those below them. Only the content of a file says whose it is.
-fn datasets(folder: &Path, wanted: &[String], out: &mut SnapshotBuilder) -> Vec<Result<(), Failure>> {
+/// Adds the I/O of the `wanted` datasets and of those below them. Only the content of a file says
+/// whose it is.
+fn datasets(
+    folder: &Path,
+    wanted: &[String],
+    out: &mut SnapshotBuilder,
+) -> Vec<Result<(), Failure>> {
     let is_wanted = |name: &&str| wanted.iter().any(|top| Path::new(name).starts_with(top));
     let mut pools: Vec<&str> = wanted.iter().map(|name| pool_of(name)).collect();
     pools.sort_unstable();
@@ -94,12 +134,21 @@ fn datasets(folder: &Path, wanted: &[String], out: &mut SnapshotBuilder) -> Vec<
     let mut found = BTreeMap::new();
     let mut keep = |counters: &Counters<'_>| {
         let numbers = ["reads", "nread", "writes", "nwritten"].map(|name| counters.number(name));
-        found.extend(counters.text("dataset_name").filter(is_wanted).map(|name| (name.to_owned(), numbers)));
+        found.extend(
+            counters
+                .text("dataset_name")
+                .filter(is_wanted)
+                .map(|name| (name.to_owned(), numbers)),
+        );
     };
     let mut outcomes = Vec::new();
     for folder in pools.into_iter().map(|pool| folder.join(pool)) {
-        let files = bounded::list(&folder, FILES_LIMIT).map_err(|failure| outcomes.push(Err(failure)));
-        let files = files.into_iter().flatten().filter(|file| file.starts_with("objset-"));
+        let files =
+            bounded::list(&folder, FILES_LIMIT).map_err(|failure| outcomes.push(Err(failure)));
+        let files = files
+            .into_iter()
+            .flatten()
+            .filter(|file| file.starts_with("objset-"));
         outcomes.extend(files.map(|file| read(&folder.join(file), &mut keep)));
     }
     for (name, [reads, read, writes, written]) in &found {

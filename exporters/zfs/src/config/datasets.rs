@@ -37,7 +37,11 @@ impl Config {
 
     /// Whether a dataset has to be read: it is watched, or one below it may be.
     pub(crate) fn reads(&self, name: &str) -> bool {
-        let leads_to_one = || self.include.iter().any(|pattern| pattern.may_be_below(name));
+        let leads_to_one = || {
+            self.include
+                .iter()
+                .any(|pattern| pattern.may_be_below(name))
+        };
         !covers(&self.exclude, name) && (self.includes(name) || leads_to_one())
     }
 
@@ -66,9 +70,12 @@ impl TryFrom<String> for Pattern {
 
     fn try_from(text: String) -> Result<Pattern, String> {
         // `valid_char` in OpenZFS `module/zcommon/zfs_namecheck.c`.
-        let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-_.: /*".contains(letter);
+        let is_allowed =
+            |letter: char| letter.is_ascii_alphanumeric() || "-_.: /*".contains(letter);
         let why = match text.chars().find(|letter| !is_allowed(*letter)) {
-            Some(letter) => format!("no dataset has {letter:?} in its name, and the only wildcard is `*`"),
+            Some(letter) => {
+                format!("no dataset has {letter:?} in its name, and the only wildcard is `*`")
+            }
             None if text.split('/').any(str::is_empty) => {
                 "write it as `zfs list` shows it, such as tank/data".to_owned()
             }
@@ -81,12 +88,18 @@ impl TryFrom<String> for Pattern {
 impl Pattern {
     /// Whether it matches a dataset or one above it.
     fn covers(&self, name: &str) -> bool {
-        name.match_indices('/').map(|(at, _)| &name[..at]).chain([name]).any(|name| matches(&self.0, name))
+        name.match_indices('/')
+            .map(|(at, _)| &name[..at])
+            .chain([name])
+            .any(|name| matches(&self.0, name))
     }
 
     /// Whether it may match a dataset below this one.
     fn may_be_below(&self, name: &str) -> bool {
-        let is_below = |text: &str| text.strip_prefix(name).is_some_and(|rest| rest.starts_with('/'));
+        let is_below = |text: &str| {
+            text.strip_prefix(name)
+                .is_some_and(|rest| rest.starts_with('/'))
+        };
         match self.0.split_once('*') {
             Some((first, _)) => name.starts_with(first) || is_below(first),
             None => is_below(&self.0),

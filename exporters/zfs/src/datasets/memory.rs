@@ -1,7 +1,8 @@
 //! Which datasets could be used, kept over a reboot.
 //!
-//! The kernel never unmounts a dataset or unloads a key by itself. So a dataset that is closed while the machine runs was closed on
-//! purpose, and is forgotten. One that was still usable when the machine went down, and has not been since, is missed.
+//! The kernel never unmounts a dataset or unloads a key by itself. So a dataset that is closed
+//! while the machine runs was closed on purpose, and is forgotten. One that was still usable when
+//! the machine went down, and has not been since, is missed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -14,7 +15,8 @@ use super::model::{Dataset, Reason, Usability};
 /// The layout of the state file.
 pub(super) const VERSION: u32 = 1;
 
-/// A shutdown unmounts datasets and exports pools while the exporter may still run. What stays closed for longer was no shutdown.
+/// A shutdown unmounts datasets and exports pools while the exporter may still run. What stays
+/// closed for longer was no shutdown.
 const SHUTDOWN: Duration = Duration::from_secs(600);
 
 /// What is stored, by the name of the pool.
@@ -45,10 +47,16 @@ pub(super) struct Memory {
 
 impl Memory {
     pub(super) fn new(pools: Stored) -> Memory {
-        Memory { pools, closed: BTreeMap::new(), away: BTreeMap::new(), is_changed: false }
+        Memory {
+            pools,
+            closed: BTreeMap::new(),
+            away: BTreeMap::new(),
+            is_changed: false,
+        }
     }
 
-    /// Notes a complete listing of a pool. Returns the datasets that could be used before this boot, and not since.
+    /// Notes a complete listing of a pool. Returns the datasets that could be used before this
+    /// boot, and not since.
     pub(super) fn update<'a>(
         &mut self,
         pool: &str,
@@ -58,11 +66,18 @@ impl Memory {
     ) -> Vec<(&'a Dataset, Reason)> {
         let old = self.pools.remove(pool).unwrap_or_default();
         let was_closed = self.closed.remove(pool).unwrap_or_default();
-        let mut new = Pool { boot: boot.to_owned(), ..Pool::default() };
+        let mut new = Pool {
+            boot: boot.to_owned(),
+            ..Pool::default()
+        };
         let (mut missed, mut closed) = (Vec::new(), BTreeMap::new());
-        for (dataset, guid) in datasets.iter().filter_map(|one| Some((one, one.properties.guid?))) {
+        for (dataset, guid) in datasets
+            .iter()
+            .filter_map(|one| Some((one, one.properties.guid?)))
+        {
             let in_this_boot = old.boot == boot && old.usable.contains(&guid);
-            let before = !in_this_boot && (old.usable.contains(&guid) || old.usable_before.contains(&guid));
+            let before =
+                !in_this_boot && (old.usable.contains(&guid) || old.usable_before.contains(&guid));
             match dataset.usability() {
                 Usability::Usable => drop(new.usable.insert(guid)),
                 Usability::Not(_) | Usability::Unknown if in_this_boot => {
@@ -86,11 +101,21 @@ impl Memory {
         missed
     }
 
-    /// Notes which pools are imported. One that was listed in this boot and stays away was exported on purpose, and is forgotten.
+    /// Notes which pools are imported. One that was listed in this boot and stays away was exported
+    /// on purpose, and is forgotten.
     pub(super) fn present(&mut self, present: &BTreeSet<String>, boot: &str, now: Timestamp) {
-        let gone = self.pools.iter().filter(|(name, pool)| pool.boot == boot && !present.contains(*name));
-        self.away = gone.map(|(name, _)| (name.clone(), self.away.get(name).copied().unwrap_or(now))).collect();
-        for (name, _) in self.away.iter().filter(|(_, since)| now.since(**since) >= SHUTDOWN) {
+        let gone = self
+            .pools
+            .iter()
+            .filter(|(name, pool)| pool.boot == boot && !present.contains(*name));
+        self.away = gone
+            .map(|(name, _)| (name.clone(), self.away.get(name).copied().unwrap_or(now)))
+            .collect();
+        for (name, _) in self
+            .away
+            .iter()
+            .filter(|(_, since)| now.since(**since) >= SHUTDOWN)
+        {
             self.pools.remove(name);
             self.closed.remove(name);
             self.is_changed = true;
@@ -98,7 +123,10 @@ impl Memory {
     }
 
     /// Hands what is remembered to `store` if it has changed since that last succeeded.
-    pub(super) fn store<E>(&mut self, store: impl FnOnce(&Stored) -> Result<(), E>) -> Result<(), E> {
+    pub(super) fn store<E>(
+        &mut self,
+        store: impl FnOnce(&Stored) -> Result<(), E>,
+    ) -> Result<(), E> {
         if self.is_changed {
             store(&self.pools)?;
             self.is_changed = false;

@@ -1,6 +1,8 @@
-//! The datasets of each pool: their space and quotas, and whether those that could be used before the boot still can.
+//! The datasets of each pool: their space and quotas, and whether those that could be used before
+//! the boot still can.
 //!
-//! They have a poll and a child process of their own, so that a listing that is slow or hangs does not delay the status of a pool.
+//! They have a poll and a child process of their own, so that a listing that is slow or hangs does
+//! not delay the status of a pool.
 //!
 //! - `poll`: asks the kernel, a few seconds at a time.
 //! - `model`: a dataset, and which datasets get series.
@@ -59,29 +61,49 @@ impl Datasets {
     /// Starts the child process with `verb`, unless `root` is a recording without datasets.
     ///
     /// # Errors
-    /// The child process cannot be started, or a newer version of the exporter wrote the state file.
+    /// The child process cannot be started, or a newer version of the exporter wrote the state
+    /// file.
     pub(crate) fn start(&self, verb: &str, root: &Path, state: &Path) -> Result<(), Failure> {
         if is_recording_without_datasets(root) {
             return Ok(());
         }
-        let kernel = Kernel::start(&child::arguments_of("zfs-datasets-child", verb, root, state)?)?;
+        let kernel = Kernel::start(&child::arguments_of(
+            "zfs-datasets-child",
+            verb,
+            root,
+            state,
+        )?)?;
         self.read_with(Box::new(Arc::new(Mutex::new(kernel))), state)
     }
 
     fn read_with(&self, kernel: Box<dyn Ask>, state: &Path) -> Result<(), Failure> {
         let file = StateFile::new(state, "zfs-datasets.yaml", memory::VERSION);
-        *lock(&self.reader) = Some(poll::Reader::new(kernel, file.load_or_default("datasets")?, file));
+        *lock(&self.reader) = Some(poll::Reader::new(
+            kernel,
+            file.load_or_default("datasets")?,
+            file,
+        ));
         Ok(())
     }
 }
 
 /// The poll that lists the datasets, if they are read.
-pub(crate) fn poll<R: Send + Sync + 'static>(role: &Arc<R>, context: fn(&R) -> Context<'_>) -> Option<Poll> {
+pub(crate) fn poll<R: Send + Sync + 'static>(
+    role: &Arc<R>,
+    context: fn(&R) -> Context<'_>,
+) -> Option<Poll> {
     let (zfs, role) = (context(role), Arc::clone(role));
     let mut reader = lock(&zfs.datasets.reader).take()?;
     let (nudge, pace) = (reader.nudge.clone(), reader.pace.clone());
-    let poll = Poll::every(interval(zfs.config), SOURCE, move |now| reader.round(&context(&role), now));
-    Some(poll.deadline(poll::DEADLINE).stale_after(zfs.config.stale_after.get()).nudged_by(&nudge).paced_by(&pace))
+    let poll = Poll::every(interval(zfs.config), SOURCE, move |now| {
+        reader.round(&context(&role), now)
+    });
+    Some(
+        poll.deadline(poll::DEADLINE)
+            .stale_after(zfs.config.stale_after.get())
+            .nudged_by(&nudge)
+            .paced_by(&pace),
+    )
 }
 
 fn interval(config: &Config) -> Duration {

@@ -34,18 +34,29 @@ pub(super) enum Usability {
 }
 
 impl Dataset {
-    /// The bytes that it uses without the datasets below it. Layers that are not watched count for their parent.
+    /// The bytes that it uses without the datasets below it. Layers that are not watched count for
+    /// their parent.
     pub(super) fn own_bytes(&self) -> Option<u64> {
-        let own = self.properties.space.used?.checked_sub(self.properties.used_by_children?)?;
+        let own = self
+            .properties
+            .space
+            .used?
+            .checked_sub(self.properties.used_by_children?)?;
         Some(own.saturating_add(self.layers))
     }
 
-    /// The part of each quota that is used, by the name of the property. What its `refreservation` sets aside can still be written.
+    /// The part of each quota that is used, by the name of the property. What its `refreservation`
+    /// sets aside can still be written.
     #[expect(clippy::cast_precision_loss, reason = "a ratio")]
     pub(super) fn quotas(&self) -> impl Iterator<Item = (&'static str, f64)> {
         let space = self.properties.space;
-        let written = space.used.map(|used| used.saturating_sub(space.used_by_refreservation.unwrap_or(0)));
-        let both = [("quota", written, space.quota), ("refquota", self.properties.referenced, space.refquota)];
+        let written = space
+            .used
+            .map(|used| used.saturating_sub(space.used_by_refreservation.unwrap_or(0)));
+        let both = [
+            ("quota", written, space.quota),
+            ("refquota", self.properties.referenced, space.refquota),
+        ];
         let watched = both.into_iter().filter(|_| self.watches_quota);
         watched.filter_map(|(kind, used, limit)| Some((kind, used? as f64 / limit? as f64)))
     }
@@ -55,18 +66,29 @@ impl Dataset {
         dataset::volume(&self.name, &self.properties)
     }
 
-    /// A zvol needs only its key. So do a volume of Kubernetes and a layer, which are mounted only while a container runs.
+    /// A zvol needs only its key. So do a volume of Kubernetes and a layer, which are mounted only
+    /// while a container runs.
     pub(super) fn usability(&self) -> Usability {
         let properties = &self.properties;
-        let has_no_place = properties.mount_point.as_ref().is_some_and(|(point, _)| point == "none");
+        let has_no_place = properties
+            .mount_point
+            .as_ref()
+            .is_some_and(|(point, _)| point == "none");
         if !properties.is_volume && (properties.is_left_unmounted || has_no_place) {
             return Usability::NotExpected;
         }
         if properties.key.as_ref().is_some_and(|key| !key.is_loaded) {
             return Usability::Not(Reason::Locked);
         }
-        if properties.is_volume || self.volume().is_some() || dataset::is_layer(&self.name, properties) {
-            return if properties.key.is_some() { Usability::Usable } else { Usability::NotExpected };
+        if properties.is_volume
+            || self.volume().is_some()
+            || dataset::is_layer(&self.name, properties)
+        {
+            return if properties.key.is_some() {
+                Usability::Usable
+            } else {
+                Usability::NotExpected
+            };
         }
         match self.is_mounted {
             Some(true) => Usability::Usable,
@@ -77,7 +99,10 @@ impl Dataset {
 
     /// The dataset whose key it needs; empty if it is not encrypted.
     pub(super) fn encryption_root(&self) -> &str {
-        self.properties.key.as_ref().map_or("", |key| key.root.as_deref().unwrap_or(&self.name))
+        self.properties
+            .key
+            .as_ref()
+            .map_or("", |key| key.root.as_deref().unwrap_or(&self.name))
     }
 }
 
@@ -90,15 +115,23 @@ pub(super) struct Listing {
 }
 
 impl Listing {
-    /// At most `limit` datasets, sorted by name: those that are near a quota, the root dataset, and the largest.
+    /// At most `limit` datasets, sorted by name: those that are near a quota, the root dataset, and
+    /// the largest.
     pub(super) fn shown(&self, limit: usize) -> Vec<&Dataset> {
         let mut shown: Vec<&Dataset> = self.datasets.iter().collect();
         if shown.len() > limit {
             shown.sort_by_cached_key(|one| {
-                let fullest =
-                    one.quotas().map(|(_, ratio)| ratio).filter(|ratio| *ratio >= NEAR_QUOTA).reduce(f64::max);
+                let fullest = one
+                    .quotas()
+                    .map(|(_, ratio)| ratio)
+                    .filter(|ratio| *ratio >= NEAR_QUOTA)
+                    .reduce(f64::max);
                 // The bits of positive numbers have their order.
-                Reverse((fullest.map(f64::to_bits), !one.name.contains('/'), one.own_bytes()))
+                Reverse((
+                    fullest.map(f64::to_bits),
+                    !one.name.contains('/'),
+                    one.own_bytes(),
+                ))
             });
             shown.truncate(limit);
             shown.sort_unstable_by_key(|one| &one.name);

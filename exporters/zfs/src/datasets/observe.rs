@@ -1,4 +1,5 @@
-//! Makes the samples of the datasets of a pool. If a value is unknown or not set, there is no sample.
+//! Makes the samples of the datasets of a pool. If a value is unknown or not set, there is no
+//! sample.
 
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 
@@ -12,20 +13,28 @@ const NAMED: usize = 100;
 /// The series that count datasets.
 const COUNTS: usize = 5;
 
-/// The samples of a pool's datasets. `missed` is `None` if it is not known which could be used before the boot.
+/// The samples of a pool's datasets. `missed` is `None` if it is not known which could be used
+/// before the boot.
 pub(super) fn listing(
     pool: &str,
     all: &Listing,
     shown: &[&Dataset],
     missed: Option<&[(&Dataset, Reason)]>,
 ) -> Snapshot {
-    let mut out = Snapshot::builder(COUNTS + Reason::ALL.len() * NAMED + shown.len() * SERIES_OF_DATASET);
-    let counts = [("shown", shown.len()), ("over_limit", all.datasets.len() - shown.len()), ("layer", all.layers)];
+    let mut out =
+        Snapshot::builder(COUNTS + Reason::ALL.len() * NAMED + shown.len() * SERIES_OF_DATASET);
+    let counts = [
+        ("shown", shown.len()),
+        ("over_limit", all.datasets.len() - shown.len()),
+        ("layer", all.layers),
+    ];
     for (state, count) in counts {
         out.push(&f::POOL_DATASETS, [pool, state], count as u64);
     }
     if let Some(missed) = missed {
-        Reason::ALL.iter().for_each(|reason| unusable(pool, missed, *reason, &mut out));
+        Reason::ALL
+            .iter()
+            .for_each(|reason| unusable(pool, missed, *reason, &mut out));
     }
     for dataset in shown {
         space(pool, dataset, &mut out);
@@ -36,9 +45,22 @@ pub(super) fn listing(
 
 fn unusable(pool: &str, missed: &[(&Dataset, Reason)], reason: Reason, out: &mut SnapshotBuilder) {
     let datasets = missed.iter().filter(|(_, why)| *why == reason);
-    out.push(&f::POOL_UNUSABLE_DATASETS, [pool, reason.word()], datasets.clone().count() as u64);
+    out.push(
+        &f::POOL_UNUSABLE_DATASETS,
+        [pool, reason.word()],
+        datasets.clone().count() as u64,
+    );
     for (dataset, _) in datasets.take(NAMED) {
-        out.push(&f::DATASET_UNUSABLE, [pool, &dataset.name, reason.word(), dataset.encryption_root()], 1_u64);
+        out.push(
+            &f::DATASET_UNUSABLE,
+            [
+                pool,
+                &dataset.name,
+                reason.word(),
+                dataset.encryption_root(),
+            ],
+            1_u64,
+        );
     }
 }
 
@@ -53,7 +75,10 @@ fn space(pool: &str, dataset: &Dataset, out: &mut SnapshotBuilder) {
         (&f::DATASET_USED_BY_DATASET, space.used_by_dataset),
         (&f::DATASET_USED_BY_SNAPSHOTS, space.used_by_snapshots),
         (&f::DATASET_USED_BY_CHILDREN, properties.used_by_children),
-        (&f::DATASET_USED_BY_REFRESERVATION, space.refreservation.and(space.used_by_refreservation)),
+        (
+            &f::DATASET_USED_BY_REFRESERVATION,
+            space.refreservation.and(space.used_by_refreservation),
+        ),
         (&f::DATASET_QUOTA, space.quota),
         (&f::DATASET_REFQUOTA, space.refquota),
         (&f::DATASET_RESERVATION, space.reservation),
@@ -70,15 +95,25 @@ fn space(pool: &str, dataset: &Dataset, out: &mut SnapshotBuilder) {
 fn state(pool: &str, dataset: &Dataset, out: &mut SnapshotBuilder) {
     let name = dataset.name.as_str();
     out.push_some(&f::DATASET_MOUNTED, [pool, name], dataset.is_mounted);
-    out.push_some(&f::DATASET_KEY_LOADED, [pool, name], dataset.properties.key.as_ref().map(|key| key.is_loaded));
+    out.push_some(
+        &f::DATASET_KEY_LOADED,
+        [pool, name],
+        dataset.properties.key.as_ref().map(|key| key.is_loaded),
+    );
     if let Some(volume) = dataset.volume() {
         let (namespace, claim) = volume.claim.unwrap_or_default();
-        out.push(&f::DATASET_CLAIM_INFO, [pool, name, volume.name, namespace, claim], 1_u64);
+        out.push(
+            &f::DATASET_CLAIM_INFO,
+            [pool, name, volume.name, namespace, claim],
+            1_u64,
+        );
     }
 }
 
 /// The samples that say which pools are read-only.
-pub(super) fn read_only<'a>(pools: impl ExactSizeIterator<Item = (&'a str, Option<bool>)>) -> Snapshot {
+pub(super) fn read_only<'a>(
+    pools: impl ExactSizeIterator<Item = (&'a str, Option<bool>)>,
+) -> Snapshot {
     let mut out = Snapshot::builder(pools.len());
     pools.for_each(|(pool, is_read_only)| out.push_some(&f::POOL_READONLY, [pool], is_read_only));
     out.finish()

@@ -1,7 +1,8 @@
 //! The poll that lists the datasets of all pools, one pool after the other.
 //!
-//! After a boot the kernel reads every dataset from the disks, which can take minutes. So a round ends after a few seconds, and the
-//! next one begins at once and goes on where it stopped. Samples are only made of a complete listing.
+//! After a boot the kernel reads every dataset from the disks, which can take minutes. So a round
+//! ends after a few seconds, and the next one begins at once and goes on where it stopped. Samples
+//! are only made of a complete listing.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -26,7 +27,8 @@ use super::{Context, SOURCE, observe};
 const ROUND: Duration = Duration::from_secs(5);
 /// The deadline of a round, whose last question may take 10 s.
 pub(super) const DEADLINE: Duration = Duration::from_secs(20);
-/// The longest interval while the child cannot ask, as after a reload, when the old child may still hold the lock.
+/// The longest interval while the child cannot ask, as after a reload, when the old child may still
+/// hold the lock.
 const RETRY: Duration = Duration::from_secs(15);
 
 /// Lists the datasets.
@@ -61,14 +63,25 @@ struct Reading {
 impl Reader {
     pub(super) fn new(kernel: Box<dyn Ask>, stored: Stored, file: StateFile) -> Reader {
         let (memory, nudge, pace) = (Memory::new(stored), Nudge::default(), Pace::new(RETRY));
-        Reader { kernel, memory, file, nudge, pace, round: ROUND, waiting: BTreeSet::new(), unfinished: None }
+        Reader {
+            kernel,
+            memory,
+            file,
+            nudge,
+            pace,
+            round: ROUND,
+            waiting: BTreeSet::new(),
+            unfinished: None,
+        }
     }
 
-    /// Lists datasets until all pools are done or the time is up. The failure of a pool is reported for its item.
+    /// Lists datasets until all pools are done or the time is up. The failure of a pool is reported
+    /// for its item.
     pub(super) fn round(&mut self, zfs: &Context<'_>, now: Timestamp) -> Result<(), Failure> {
         let started = Timestamp::now();
         let open = self.open_pools(zfs, now)?;
-        self.unfinished.take_if(|reading| open.get(&reading.pool) != Some(&reading.guid));
+        self.unfinished
+            .take_if(|reading| open.get(&reading.pool) != Some(&reading.guid));
         self.waiting.retain(|pool| open.contains_key(pool));
         if self.waiting.is_empty() && self.unfinished.is_none() {
             self.waiting = open.keys().cloned().collect();
@@ -86,9 +99,16 @@ impl Reader {
         if self.unfinished.is_some() || !self.waiting.is_empty() {
             self.nudge.give();
         }
-        let is_blocked = outcomes.iter().any(|one| one.as_ref().is_err_and(|why| why.kind == FailureKind::Blocked));
+        let is_blocked = outcomes.iter().any(|one| {
+            one.as_ref()
+                .is_err_and(|why| why.kind == FailureKind::Blocked)
+        });
         let interval = super::interval(zfs.config);
-        self.pace.set(if is_blocked { interval.min(RETRY) } else { interval });
+        self.pace.set(if is_blocked {
+            interval.min(RETRY)
+        } else {
+            interval
+        });
         // Last, because the state folder may be on a pool that hangs.
         if let Err(failure) = self.memory.store(|stored| self.file.store(stored)) {
             tracing::warn!(
@@ -96,36 +116,69 @@ impl Reader {
                 "cannot store which datasets are usable, a reboot may go unchecked"
             );
         }
-        if outcomes.iter().any(Result::is_ok) { Ok(()) } else { outcomes.into_iter().next().unwrap_or(Ok(())) }
+        if outcomes.iter().any(Result::is_ok) {
+            Ok(())
+        } else {
+            outcomes.into_iter().next().unwrap_or(Ok(()))
+        }
     }
 
-    /// The pools that can be asked, with their guids. The others have alerts of their own, and lose the samples of their datasets.
-    fn open_pools(&mut self, zfs: &Context<'_>, now: Timestamp) -> Result<BTreeMap<String, Option<u64>>, Failure> {
+    /// The pools that can be asked, with their guids. The others have alerts of their own, and lose
+    /// the samples of their datasets.
+    fn open_pools(
+        &mut self,
+        zfs: &Context<'_>,
+        now: Timestamp,
+    ) -> Result<BTreeMap<String, Option<u64>>, Failure> {
         let names: BTreeSet<String> = zfs.machine.pools_or_none()?.into_iter().collect();
         if let Some(boot) = zfs.boot {
             self.memory.present(&names, boot, now);
         }
-        let pools: Vec<PoolFiles> = names.iter().map(|name| zfs.machine.pool(name, now)).filter(is_open).collect();
-        let read_only = pools.iter().map(|files| (files.name.as_str(), is_read_only(zfs.machine, files)));
-        zfs.results.put(SOURCE, "", now, observe::read_only(read_only));
+        let pools: Vec<PoolFiles> = names
+            .iter()
+            .map(|name| zfs.machine.pool(name, now))
+            .filter(is_open)
+            .collect();
+        let read_only = pools
+            .iter()
+            .map(|files| (files.name.as_str(), is_read_only(zfs.machine, files)));
+        zfs.results
+            .put(SOURCE, "", now, observe::read_only(read_only));
         let open: BTreeSet<String> = pools.iter().map(|files| files.name.clone()).collect();
         zfs.results.withdraw_others(SOURCE, &open);
         lock(&zfs.datasets.summaries).retain(|pool, _| open.contains(pool));
-        Ok(pools.into_iter().map(|files| (files.name, files.guid)).collect())
+        Ok(pools
+            .into_iter()
+            .map(|files| (files.name, files.guid))
+            .collect())
     }
 
     fn next(&mut self, open: &BTreeMap<String, Option<u64>>, now: Timestamp) -> Option<Reading> {
         self.unfinished.take().or_else(|| {
             let pool = self.waiting.pop_first()?;
             let (guid, walk) = (open.get(&pool).copied().flatten(), Walk::new(&pool));
-            Some(Reading { pool, guid, begun: now, walk, listing: Listing::default(), layers: BTreeMap::new() })
+            Some(Reading {
+                pool,
+                guid,
+                begun: now,
+                walk,
+                listing: Listing::default(),
+                layers: BTreeMap::new(),
+            })
         })
     }
 
     /// Asks until the listing is complete, or the round that began at `started` is over.
-    fn read(&mut self, zfs: &Context<'_>, reading: &mut Reading, started: Timestamp) -> Result<(), Failure> {
+    fn read(
+        &mut self,
+        zfs: &Context<'_>,
+        reading: &mut Reading,
+        started: Timestamp,
+    ) -> Result<(), Failure> {
         loop {
-            let found = reading.walk.step(self.kernel.as_mut(), |name| zfs.config.datasets.reads(name))?;
+            let found = reading
+                .walk
+                .step(self.kernel.as_mut(), |name| zfs.config.datasets.reads(name))?;
             if let Some((name, properties)) = found {
                 reading.add(zfs, name, properties);
             }
@@ -145,12 +198,25 @@ impl Reader {
     ) -> Result<(), Failure> {
         let (pool, begun) = (reading.pool.clone(), reading.begun);
         let outcome = outcome.and_then(|()| reading.complete(zfs.machine, now));
-        zfs.results.report(SOURCE, &pool, begun, outcome.as_ref().err());
+        zfs.results
+            .report(SOURCE, &pool, begun, outcome.as_ref().err());
         let listing = outcome?;
-        let missed = zfs.boot.map(|boot| self.memory.update(&pool, &listing.datasets, boot, now));
+        let missed = zfs
+            .boot
+            .map(|boot| self.memory.update(&pool, &listing.datasets, boot, now));
         let shown = listing.shown(zfs.config.datasets.limit());
-        zfs.results.put(SOURCE, &pool, begun, observe::listing(&pool, &listing, &shown, missed.as_deref()));
-        let summary = Summary::new(&listing, shown.len(), missed.as_deref().unwrap_or_default(), begun);
+        zfs.results.put(
+            SOURCE,
+            &pool,
+            begun,
+            observe::listing(&pool, &listing, &shown, missed.as_deref()),
+        );
+        let summary = Summary::new(
+            &listing,
+            shown.len(),
+            missed.as_deref().unwrap_or_default(),
+            begun,
+        );
         lock(&zfs.datasets.summaries).insert(pool, summary);
         Ok(())
     }
@@ -172,19 +238,29 @@ impl Reading {
         let objset = properties.objset.filter(|_| !properties.is_volume);
         let is_mounted = objset.and_then(|objset| zfs.machine.is_mounted(&self.pool, objset));
         let watches_quota = config.watches_quota(&name);
-        self.listing.datasets.push(Dataset { name, properties, is_mounted, watches_quota, layers: 0 });
+        self.listing.datasets.push(Dataset {
+            name,
+            properties,
+            is_mounted,
+            watches_quota,
+            layers: 0,
+        });
     }
 
-    /// The listing, unless the pool was exported meanwhile: then its datasets seem to be destroyed or unmounted.
+    /// The listing, unless the pool was exported meanwhile: then its datasets seem to be destroyed
+    /// or unmounted.
     fn complete(mut self, machine: &Machine, now: Timestamp) -> Result<Listing, Failure> {
         let files = machine.pool(&self.pool, now);
         if !is_open(&files) || files.guid != self.guid {
-            return Err(Failure::new(FailureKind::Refused, "list", self.pool).because("it was closed meanwhile"));
+            return Err(Failure::new(FailureKind::Refused, "list", self.pool)
+                .because("it was closed meanwhile"));
         }
         for dataset in &mut self.listing.datasets {
             dataset.layers = self.layers.get(&dataset.name).copied().unwrap_or(0);
         }
-        self.listing.datasets.sort_unstable_by(|one, other| one.name.cmp(&other.name));
+        self.listing
+            .datasets
+            .sort_unstable_by(|one, other| one.name.cmp(&other.name));
         Ok(self.listing)
     }
 }

@@ -1,4 +1,5 @@
-//! Decides the next step for a disk, and puts it into words. Messages, the page of an alert and `explain` show these words. Pure functions.
+//! Decides the next step for a disk, and puts it into words. Messages, the page of an alert and
+//! `explain` show these words. Pure functions.
 
 use gjallarhorn_zfs::parse::model::VdevState;
 use gjallarhorn_zfs::parse::repair::Step;
@@ -19,7 +20,8 @@ const LONGEST: usize = 600;
 pub(crate) struct Advice {
     /// The next step and its sentences, if it needs attention.
     pub(crate) next: Option<(Next, String)>,
-    /// How its disk is replaced, if that takes more than one command. It continues a sentence, and has no full stop.
+    /// How its disk is replaced, if that takes more than one command. It continues a sentence, and
+    /// has no full stop.
     pub(crate) replacement: Option<String>,
     /// What ZFS has forgotten about it.
     pub(crate) earlier: Damage,
@@ -31,14 +33,21 @@ pub(crate) struct Advice {
 pub(crate) fn advise(member: &Member, all: &[Member]) -> Advice {
     let case = Case::new(member, all);
     let next = next(member).map(|next| (next, case.action(next)));
-    Advice { next, replacement: case.replacement(), earlier: member.earlier, has_failed: member.has_failed }
+    Advice {
+        next,
+        replacement: case.replacement(),
+        earlier: member.earlier,
+        has_failed: member.has_failed,
+    }
 }
 
 /// The next step for a device.
 fn next(member: &Member) -> Option<Next> {
     // A disk that ZFS has thrown out is not cured by finding it again.
-    let is_missed =
-        matches!(member.disk.state, Some(VdevState::Removed | VdevState::CantOpen)) && !member.earlier.fault;
+    let is_missed = matches!(
+        member.disk.state,
+        Some(VdevState::Removed | VdevState::CantOpen)
+    ) && !member.earlier.fault;
     let is_removed = member.disk.state == Some(VdevState::Removed);
     Some(match (member.disk.repair?.1, &member.presence) {
         (Step::Wait, _) => Next::Wait,
@@ -64,19 +73,33 @@ impl<'a> Case<'a> {
         let is_part = |other: &&Member| {
             // A spare has one guid in all its places.
             if other.disk.guid == member.disk.guid {
-                return (&other.disk.pool, &other.disk.vdev) == (&member.disk.pool, &member.disk.vdev);
+                return (&other.disk.pool, &other.disk.vdev)
+                    == (&member.disk.pool, &member.disk.vdev);
             }
             let is_on_disk = other.shares_disk(member) || were_lost_together(member, other, all);
-            is_on_disk && !takes_whole_disk(member) && !takes_whole_disk(other) && !other.is_being_replaced()
+            is_on_disk
+                && !takes_whole_disk(member)
+                && !takes_whole_disk(other)
+                && !other.is_being_replaced()
         };
-        Case { member, parts: all.iter().filter(is_part).collect(), all }
+        Case {
+            member,
+            parts: all.iter().filter(is_part).collect(),
+            all,
+        }
     }
 
     fn action(&self, next: Next) -> String {
         let disk = &self.member.disk;
         let (name, pool) = (&disk.name, quoted(&disk.pool));
-        let replace = self.replacement().unwrap_or_else(|| format!("`{}`, where NEW is the new disk", disk.replace));
-        let spare = if next == Next::Spared { "A spare has taken over. " } else { "" };
+        let replace = self
+            .replacement()
+            .unwrap_or_else(|| format!("`{}`, where NEW is the new disk", disk.replace));
+        let spare = if next == Next::Spared {
+            "A spare has taken over. "
+        } else {
+            ""
+        };
         let (first, otherwise) = match next {
             Next::Wait => {
                 return format!(
@@ -84,44 +107,75 @@ impl<'a> Case<'a> {
                 );
             }
             Next::Reconnect => (
-                format!("Check cable and power of the disk ({name}), then run `zpool clear {pool}`."),
+                format!(
+                    "Check cable and power of the disk ({name}), then run `zpool clear {pool}`."
+                ),
                 "A new disk cannot be filled without it.".to_owned(),
             ),
-            Next::Import => return format!("The disk ({name}) is connected under another name. {}.", self.import()),
-            Next::Online => (format!("Run {}.", self.revival()), format!("If the disk ({name}) is broken: {replace}.")),
+            Next::Import => {
+                return format!(
+                    "The disk ({name}) is connected under another name. {}.",
+                    self.import()
+                );
+            }
+            Next::Online => (
+                format!("Run {}.", self.revival()),
+                format!("If the disk ({name}) is broken: {replace}."),
+            ),
             Next::Replace | Next::Spared => (
                 format!("{spare}Replace the disk ({name}): {replace}."),
                 format!("If only a cable was loose: {}.", self.revival()),
             ),
         };
         let both = format!("{first} {otherwise}");
-        if both.chars().count() > LONGEST { first } else { both }
+        if both.chars().count() > LONGEST {
+            first
+        } else {
+            both
+        }
     }
 
     /// The commands after which a sound disk counts again.
     fn revival(&self) -> String {
-        listed(self.parts.iter().filter(|part| part.disk.repair.is_some()).map(|part| {
-            let (pool, guid) = (quoted(&part.disk.pool), part.disk.guid);
-            match part.disk.state {
-                Some(VdevState::Online) => format!("zpool scrub {pool}"),
-                Some(VdevState::Faulted | VdevState::Degraded) => format!("zpool clear {pool} {guid}"),
-                _ => format!("zpool online {pool} {guid}"),
-            }
-        }))
+        listed(
+            self.parts
+                .iter()
+                .filter(|part| part.disk.repair.is_some())
+                .map(|part| {
+                    let (pool, guid) = (quoted(&part.disk.pool), part.disk.guid);
+                    match part.disk.state {
+                        Some(VdevState::Online) => format!("zpool scrub {pool}"),
+                        Some(VdevState::Faulted | VdevState::Degraded) => {
+                            format!("zpool clear {pool} {guid}")
+                        }
+                        _ => format!("zpool online {pool} {guid}"),
+                    }
+                }),
+        )
     }
 
     /// How the pools find the disk again. One that the host runs from cannot be exported.
     fn import(&self) -> String {
-        let commands = self.parts.iter().filter(|part| !part.serves()).filter_map(|part| {
-            let Presence::Moved(path) = &part.presence else { return None };
-            let (pool, guid) = (quoted(&part.disk.pool), part.disk.guid);
-            Some(if self.boots() {
-                format!("zpool set path={path} {pool} {guid} && zpool online {pool} {guid}")
-            } else {
-                format!("zpool export {pool} && zpool import -d /dev/disk/by-id {pool}")
-            })
-        });
-        let first = if self.boots() { "Give ZFS the new name" } else { "Stop what uses the pool, and import it again" };
+        let commands = self
+            .parts
+            .iter()
+            .filter(|part| !part.serves())
+            .filter_map(|part| {
+                let Presence::Moved(path) = &part.presence else {
+                    return None;
+                };
+                let (pool, guid) = (quoted(&part.disk.pool), part.disk.guid);
+                Some(if self.boots() {
+                    format!("zpool set path={path} {pool} {guid} && zpool online {pool} {guid}")
+                } else {
+                    format!("zpool export {pool} && zpool import -d /dev/disk/by-id {pool}")
+                })
+            });
+        let first = if self.boots() {
+            "Give ZFS the new name"
+        } else {
+            "Stop what uses the pool, and import it again"
+        };
         format!("{first}: {}", listed(commands))
     }
 
@@ -135,11 +189,24 @@ impl<'a> Case<'a> {
             ),
             None => "first partition the new disk NEW like the old one".to_owned(),
         }];
-        if self.parts.iter().any(|part| part.disk.replace.ends_with(MAPPED)) {
-            steps.push(format!("Set up its LUKS, LVM or multipath device as {MAPPED}"));
+        if self
+            .parts
+            .iter()
+            .any(|part| part.disk.replace.ends_with(MAPPED))
+        {
+            steps.push(format!(
+                "Set up its LUKS, LVM or multipath device as {MAPPED}"
+            ));
         }
-        steps.push(format!("Then run {}", listed(self.parts.iter().map(|part| part.disk.replace.clone()))));
-        if self.parts.iter().any(|part| part.disk.replace.ends_with("-partN")) {
+        steps.push(format!(
+            "Then run {}",
+            listed(self.parts.iter().map(|part| part.disk.replace.clone()))
+        ));
+        if self
+            .parts
+            .iter()
+            .any(|part| part.disk.replace.ends_with("-partN"))
+        {
             steps.push("N is the number of the partition".to_owned());
         }
         if self.boots() {
@@ -148,23 +215,34 @@ impl<'a> Case<'a> {
         Some(steps.join(". "))
     }
 
-    /// A working disk whose partitions fit every device on this one. The disk itself comes last, because it may be pulled first.
+    /// A working disk whose partitions fit every device on this one. The disk itself comes last,
+    /// because it may be pulled first.
     fn table(&self) -> Option<&str> {
         let fits = |model: &&Member| {
             self.parts.iter().all(|part| {
                 let mut beside = working_beside(part, self.all);
                 beside.any(|other| {
-                    other.table == model.table && other.disk.identity.partition == part.disk.identity.partition
+                    other.table == model.table
+                        && other.disk.identity.partition == part.disk.identity.partition
                 })
             })
         };
-        let models = working_beside(self.member, self.all).filter(|model| model.table.is_some()).filter(fits);
-        models.min_by_key(|model| model.shares_disk(self.member))?.table.as_deref()
+        let models = working_beside(self.member, self.all)
+            .filter(|model| model.table.is_some())
+            .filter(fits);
+        models
+            .min_by_key(|model| model.shares_disk(self.member))?
+            .table
+            .as_deref()
     }
 
     /// Whether the host boots from the disk or from its neighbours.
     fn boots(&self) -> bool {
-        self.parts.iter().any(|part| self.all.iter().any(|other| other.boots && other.is_beside(part)))
+        self.parts.iter().any(|part| {
+            self.all
+                .iter()
+                .any(|other| other.boots && other.is_beside(part))
+        })
     }
 }
 
@@ -173,23 +251,32 @@ fn takes_whole_disk(member: &Member) -> bool {
 }
 
 fn working_beside<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = &'a Member> {
-    all.iter().filter(move |other| other.serves() && other.is_beside(member))
+    all.iter()
+        .filter(move |other| other.serves() && other.is_beside(member))
 }
 
-/// Whether two lost devices of a disk that was never seen belong on one new disk: their vdevs share a disk that works. If a vdev has lost
-/// several, the first goes with the first.
+/// Whether two lost devices of a disk that was never seen belong on one new disk: their vdevs share
+/// a disk that works. If a vdev has lost several, the first goes with the first.
 fn were_lost_together(one: &Member, other: &Member, all: &[Member]) -> bool {
-    let is_nameless = |member: &Member| member.disk.identity.serial.is_none() && member.disk.identity.wwn.is_none();
+    let is_nameless = |member: &Member| {
+        member.disk.identity.serial.is_none() && member.disk.identity.wwn.is_none()
+    };
     let rank = |member: &Member| {
-        let mut lost = all.iter().filter(|lost| !lost.serves() && lost.is_beside(member));
+        let mut lost = all
+            .iter()
+            .filter(|lost| !lost.serves() && lost.is_beside(member));
         lost.position(|lost| lost.disk.guid == member.disk.guid)
     };
     !one.serves()
         && (is_nameless(one) || is_nameless(other))
         && rank(one) == rank(other)
-        && working_beside(one, all).any(|ours| working_beside(other, all).any(|theirs| ours.shares_disk(theirs)))
+        && working_beside(one, all)
+            .any(|ours| working_beside(other, all).any(|theirs| ours.shares_disk(theirs)))
 }
 
 fn listed(commands: impl Iterator<Item = String>) -> String {
-    commands.map(|command| format!("`{command}`")).collect::<Vec<_>>().join(" and ")
+    commands
+        .map(|command| format!("`{command}`"))
+        .collect::<Vec<_>>()
+        .join(" and ")
 }

@@ -22,14 +22,23 @@ impl TryFrom<BTreeMap<String, String>> for Bays {
     fn try_from(written: BTreeMap<String, String>) -> Result<Bays, String> {
         let mut bays = BTreeMap::new();
         for (written, name) in &written {
-            let key = written.strip_prefix("/dev/disk/by-path/").unwrap_or(written);
+            let key = written
+                .strip_prefix("/dev/disk/by-path/")
+                .unwrap_or(written);
             if key.is_empty() || key.contains('/') {
-                return Err(format!("bays: `{written}` is neither a name in /dev/disk/by-path nor a serial number"));
+                return Err(format!(
+                    "bays: `{written}` is neither a name in /dev/disk/by-path nor a serial number"
+                ));
             }
             let name = name.trim();
-            let name = name.strip_prefix("bay ").or(name.strip_prefix("Bay ")).unwrap_or(name);
+            let name = name
+                .strip_prefix("bay ")
+                .or(name.strip_prefix("Bay "))
+                .unwrap_or(name);
             if !(1..=LONGEST).contains(&name.chars().count()) || name.contains(char::is_control) {
-                return Err(format!("bays: `{written}` needs a name of 1 to {LONGEST} letters; write `SLOT: NAME`"));
+                return Err(format!(
+                    "bays: `{written}` needs a name of 1 to {LONGEST} letters; write `SLOT: NAME`"
+                ));
             }
             if bays.insert(key.to_owned(), name.to_owned()).is_some() {
                 return Err(format!("bays: `{key}` is there twice"));
@@ -51,19 +60,33 @@ impl Bays {
     /// The keys that fit none of these disks.
     #[must_use]
     pub fn unused(&self, disks: &[&Identity]) -> Vec<&str> {
-        self.0.keys().map(String::as_str).filter(|key| !disks.iter().any(|disk| names(key, disk))).collect()
+        self.0
+            .keys()
+            .map(String::as_str)
+            .filter(|key| !disks.iter().any(|disk| names(key, disk)))
+            .collect()
     }
 }
 
 fn is_serial(key: &str, disk: &Identity) -> bool {
-    disk.serial.as_deref().is_some_and(|serial| serial == key || printed(serial) == key)
+    disk.serial
+        .as_deref()
+        .is_some_and(|serial| serial == key || printed(serial) == key)
 }
 
-/// Whether `key` means this disk. udev makes two links for a SATA port, `…-ata-3` and `…-ata-3.0`, and two for a USB port.
+/// Whether `key` means this disk. udev makes two links for a SATA port, `…-ata-3` and `…-ata-3.0`,
+/// and two for a USB port.
 fn names(key: &str, disk: &Identity) -> bool {
     let plain = |slot: &str| {
-        let slot = slot.strip_suffix(".0").filter(|_| slot.contains("-ata-")).unwrap_or(slot);
+        let slot = slot
+            .strip_suffix(".0")
+            .filter(|_| slot.contains("-ata-"))
+            .unwrap_or(slot);
         slot.replace("-usbv2-", "-usb-").replace("-usbv3-", "-usb-")
     };
-    is_serial(key, disk) || disk.slot.as_deref().is_some_and(|slot| plain(slot) == plain(key))
+    is_serial(key, disk)
+        || disk
+            .slot
+            .as_deref()
+            .is_some_and(|slot| plain(slot) == plain(key))
 }

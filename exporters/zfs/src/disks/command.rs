@@ -9,20 +9,30 @@ pub(super) const MAPPED: &str = "/dev/mapper/NEW";
 
 /// The name of a pool for a shell. A space is the only letter in it that needs quotes.
 pub(super) fn quoted(pool: &str) -> String {
-    if pool.contains(' ') { format!("'{pool}'") } else { pool.to_owned() }
+    if pool.contains(' ') {
+        format!("'{pool}'")
+    } else {
+        pool.to_owned()
+    }
 }
 
 /// Whether the device is a partition whose path does not say which.
 pub(super) fn hides_partition(vdev: &Vdev) -> bool {
-    let kind = vdev.path.as_deref().and_then(|path| path.strip_prefix("/dev/disk/by-")?.split('/').next());
+    let kind = vdev
+        .path
+        .as_deref()
+        .and_then(|path| path.strip_prefix("/dev/disk/by-")?.split('/').next());
     !vdev.whole_disk && matches!(kind, Some("partuuid" | "partlabel" | "uuid" | "label"))
 }
 
-/// The command with `NEW` for the name of the new disk. The old one is given by its guid, which means no other disk after a reboot.
+/// The command with `NEW` for the name of the new disk. The old one is given by its guid, which
+/// means no other disk after a reboot.
 pub(super) fn replace(pool: &str, vdev: &Vdev, guid: u64, partition: Option<u32>) -> String {
     let pool = quoted(pool);
     let path = vdev.path.as_deref().unwrap_or_default();
-    let is_mapped = ["/dev/mapper/", "/dev/dm-", "/dev/disk/by-id/dm-"].iter().any(|start| path.starts_with(start));
+    let is_mapped = ["/dev/mapper/", "/dev/dm-", "/dev/disk/by-id/dm-"]
+        .iter()
+        .any(|start| path.starts_with(start));
     let new = match partition {
         _ if vdev.kind == VdevKind::File => "/path/to/NEW".to_owned(),
         _ if is_mapped => MAPPED.to_owned(),
@@ -33,7 +43,10 @@ pub(super) fn replace(pool: &str, vdev: &Vdev, guid: u64, partition: Option<u32>
     match vdev.class {
         // `zpool replace` refuses these.
         Class::Spare | Class::Cache => {
-            format!("zpool remove {pool} {guid} && zpool add {pool} {} {new}", vdev.class.word())
+            format!(
+                "zpool remove {pool} {guid} && zpool add {pool} {} {new}",
+                vdev.class.word()
+            )
         }
         _ => format!("zpool replace {pool} {guid} {new}"),
     }

@@ -1,6 +1,7 @@
 //! Finds out which physical disk each device of a pool is, and remembers it.
 //!
-//! The path of a device is believed only while the device is open. That of a disk that is gone may lead to any other.
+//! The path of a device is believed only while the device is open. That of a disk that is gone may
+//! lead to any other.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -47,17 +48,28 @@ pub(crate) struct Places {
 
 impl Finder {
     pub(crate) fn new(root: &Path) -> Finder {
-        Finder { root: Root::new(root), host: None, event: None, round: None, read: None }
+        Finder {
+            root: Root::new(root),
+            host: None,
+            event: None,
+            round: None,
+            read: None,
+        }
     }
 
     /// Drops what was read of the host unless it is known to be up to date. Blocks.
     pub(crate) fn begin_round(&mut self, now: Timestamp) {
         let number = self.root.text("sys/kernel/uevent_seqnum", 64).ok();
-        let same = self.event.take().filter(|(last, _)| number.as_ref() == Some(last));
+        let same = self
+            .event
+            .take()
+            .filter(|(last, _)| number.as_ref() == Some(last));
         let is_current = same
             .as_ref()
             .zip(self.read)
-            .is_some_and(|((_, since), read)| read.since(*since) >= SETTLED && now.since(read) < MAX_AGE);
+            .is_some_and(|((_, since), read)| {
+                read.since(*since) >= SETTLED && now.since(read) < MAX_AGE
+            });
         if !is_current {
             self.host = None;
         }
@@ -72,36 +84,61 @@ impl Finder {
             Arc::new(Host::read(&self.root))
         });
         // The kernel calls the lost disks of a suspended pool online.
-        let is_open = pool.suspended.is_none() && pool.root.as_ref().and_then(Vdev::serves) == Some(true);
-        let open = devices(pool).filter(|(_, vdev)| is_open && vdev.is_open()).map(|(guid, _)| guid);
+        let is_open =
+            pool.suspended.is_none() && pool.root.as_ref().and_then(Vdev::serves) == Some(true);
+        let open = devices(pool)
+            .filter(|(_, vdev)| is_open && vdev.is_open())
+            .map(|(guid, _)| guid);
         let ends = devices(pool).filter_map(|(guid, vdev)| {
             // Any other path may be on a file system that hangs.
             let end = self
                 .root
-                .end_of(vdev.path.as_deref()?.strip_prefix('/').filter(|path| path.starts_with("dev/"))?)
+                .end_of(
+                    vdev.path
+                        .as_deref()?
+                        .strip_prefix('/')
+                        .filter(|path| path.starts_with("dev/"))?,
+                )
                 .ok()?;
             let block = end.strip_prefix("/dev/")?;
-            let lacks =
-                |folder| self.root.entry(&format!("{folder}/{block}")).is_ok_and(|entry| entry == Entry::Absent);
+            let lacks = |folder| {
+                self.root
+                    .entry(&format!("{folder}/{block}"))
+                    .is_ok_and(|entry| entry == Entry::Absent)
+            };
             let exists = host.drive(block).is_some() || !lacks(BLOCKS) || !lacks("dev");
             Some((guid, exists.then(|| block.to_owned())))
         });
-        Places { host: Arc::clone(host), ends: ends.collect(), open: open.collect() }
+        Places {
+            host: Arc::clone(host),
+            ends: ends.collect(),
+            open: open.collect(),
+        }
     }
 }
 
 /// Records the files from which the disks of these pools are read. Blocks.
 pub(crate) fn record(root: &Path, pools: &[Pool], recording: &Recording) {
-    let mut finder = Finder { root: Root::new(root).traced(), ..Finder::new(root) };
+    let mut finder = Finder {
+        root: Root::new(root).traced(),
+        ..Finder::new(root)
+    };
     pools.iter().for_each(|pool| drop(finder.find(pool)));
-    let keep =
-        |path: &str, file: &[u8]| Some(if path.starts_with(UDEV) { Udev::shortened(file) } else { file.to_vec() });
+    let keep = |path: &str, file: &[u8]| {
+        Some(if path.starts_with(UDEV) {
+            Udev::shortened(file)
+        } else {
+            file.to_vec()
+        })
+    };
     finder.root.record(recording, keep);
 }
 
 /// The disks and files of a pool, with their guids. A spare that is in use is there twice.
 fn devices(pool: &Pool) -> impl Iterator<Item = (u64, &Vdev)> {
-    let devices = pool.vdevs().filter(|vdev| matches!(vdev.kind, VdevKind::Disk | VdevKind::File));
+    let devices = pool
+        .vdevs()
+        .filter(|vdev| matches!(vdev.kind, VdevKind::Disk | VdevKind::File));
     devices.filter_map(|vdev| Some((vdev.guid?, vdev)))
 }
 
@@ -110,19 +147,35 @@ type Found<'a> = BTreeMap<u64, (Identity, Option<&'a Drive>)>;
 
 impl Places {
     /// The devices of the pool `name`. Updates what the history knows of their disks.
-    pub(crate) fn members(&self, name: &str, pool: &Pool, history: &mut History, bays: &Bays) -> Vec<Member> {
+    pub(crate) fn members(
+        &self,
+        name: &str,
+        pool: &Pool,
+        history: &mut History,
+        bays: &Bays,
+    ) -> Vec<Member> {
         let mut unkept = BTreeMap::new();
         let found = self.remember(pool, history.disks_mut(name).unwrap_or(&mut unkept));
         let connected = self.host.drives().map(|drive| &drive.identity);
-        let names = Names::new(connected, history.disks().chain(found.values().map(|(disk, _)| disk)), bays);
+        let names = Names::new(
+            connected,
+            history.disks().chain(found.values().map(|(disk, _)| disk)),
+            bays,
+        );
         let repairs = repair::order(pool);
         let sees_disks = self.sees_disks();
         let mut members = Vec::new();
         for (guid, vdev) in devices(pool) {
-            let Some((identity, drive)) = found.get(&guid) else { continue };
-            let repair = (1..).zip(&repairs).find(|(_, repair)| std::ptr::eq(repair.device, vdev));
+            let Some((identity, drive)) = found.get(&guid) else {
+                continue;
+            };
+            let repair = (1..)
+                .zip(&repairs)
+                .find(|(_, repair)| std::ptr::eq(repair.device, vdev));
             let partition = match identity.partition {
-                None if command::hides_partition(vdev) => partition_of_neighbour(pool, guid, &found),
+                None if command::hides_partition(vdev) => {
+                    partition_of_neighbour(pool, guid, &found)
+                }
                 known => known,
             };
             let disk = Disk {
@@ -135,9 +188,14 @@ impl Places {
                 device: drive.map(|drive| drive.device.clone()),
                 replace: command::replace(name, vdev, guid, partition),
                 repair: repair.map(|(order, repair)| (order, repair.step)),
-                identity: Identity { partition, ..identity.clone() },
+                identity: Identity {
+                    partition,
+                    ..identity.clone()
+                },
             };
-            let was_seen = history.pool(name).is_some_and(|past| past.disks.contains_key(&guid));
+            let was_seen = history
+                .pool(name)
+                .is_some_and(|past| past.disks.contains_key(&guid));
             let (table, boots) = match drive {
                 Some(drive) => (self.host.table(drive), self.host.boots(drive)),
                 None => (None, false),
@@ -145,7 +203,11 @@ impl Places {
             members.push(Member {
                 disk,
                 class: vdev.class,
-                presence: if sees_disks { self.presence(guid, *drive, was_seen) } else { Presence::Unknown },
+                presence: if sees_disks {
+                    self.presence(guid, *drive, was_seen)
+                } else {
+                    Presence::Unknown
+                },
                 table,
                 boots,
                 earlier: history.earlier(guid),
@@ -157,23 +219,40 @@ impl Places {
 
     /// Without sysfs or /dev, as in some containers, every disk would seem to be gone.
     fn sees_disks(&self) -> bool {
-        self.ends.values().flatten().any(|block| self.host.drive(block).is_some())
+        self.ends
+            .values()
+            .flatten()
+            .any(|block| self.host.drive(block).is_some())
     }
 
     /// Where the disk of a device is. `drive` is that disk if it was found.
     fn presence(&self, guid: u64, drive: Option<&Drive>, was_seen: bool) -> Presence {
-        let Some(end) = self.ends.get(&guid) else { return Presence::Unknown };
+        let Some(end) = self.ends.get(&guid) else {
+            return Presence::Unknown;
+        };
         let at_path = end.as_deref().and_then(|block| self.host.drive(block));
         // udev may also find the label of the last partition on the whole disk.
-        let labelled = self.host.labelled(guid).filter(|block| self.host.drive(block) == drive);
-        match (drive, labelled.max_by_key(|block| self.host.partition(block))) {
+        let labelled = self
+            .host
+            .labelled(guid)
+            .filter(|block| self.host.drive(block) == drive);
+        match (
+            drive,
+            labelled.max_by_key(|block| self.host.partition(block)),
+        ) {
             (None, _) if end.is_none() => Presence::Gone,
             // Another disk has its letter.
-            (None, _) if was_seen && at_path.is_some_and(|other| other.identity.serial.is_some()) => Presence::Gone,
-            (Some(_), Some(_)) if at_path == drive => Presence::AtItsPath,
-            (Some(_), Some(block)) => {
-                Presence::Moved(self.host.by_id(block).unwrap_or_else(|| format!("/dev/{block}")))
+            (None, _)
+                if was_seen && at_path.is_some_and(|other| other.identity.serial.is_some()) =>
+            {
+                Presence::Gone
             }
+            (Some(_), Some(_)) if at_path == drive => Presence::AtItsPath,
+            (Some(_), Some(block)) => Presence::Moved(
+                self.host
+                    .by_id(block)
+                    .unwrap_or_else(|| format!("/dev/{block}")),
+            ),
             _ => Presence::Unknown,
         }
     }
@@ -185,10 +264,16 @@ impl Places {
             let here = self.locate(guid, known.get(&guid));
             if let Some((block, drive)) = here {
                 // A disk that is dying, or that udev has not looked at yet, says less than it did.
-                let before = known.remove(&guid).filter(|before| !differs(before, drive)).unwrap_or_default();
+                let before = known
+                    .remove(&guid)
+                    .filter(|before| !differs(before, drive))
+                    .unwrap_or_default();
                 let now = drive.identity.clone();
-                let (slot, bay) =
-                    if now.slot.is_some() { (now.slot, now.bay) } else { (before.slot, now.bay.or(before.bay)) };
+                let (slot, bay) = if now.slot.is_some() {
+                    (now.slot, now.bay)
+                } else {
+                    (before.slot, now.bay.or(before.bay))
+                };
                 let identity = Identity {
                     serial: now.serial.or(before.serial),
                     wwn: now.wwn.or(before.wwn),
@@ -201,8 +286,15 @@ impl Places {
                 };
                 known.insert(guid, identity);
             }
-            let identity = known.get(&guid).cloned().unwrap_or_else(|| Identity::of_vdev(vdev));
-            let same = || self.host.drives().find(|drive| drive.identity.is_same(&identity));
+            let identity = known
+                .get(&guid)
+                .cloned()
+                .unwrap_or_else(|| Identity::of_vdev(vdev));
+            let same = || {
+                self.host
+                    .drives()
+                    .find(|drive| drive.identity.is_same(&identity))
+            };
             let drive = here.map(|(_, drive)| drive).or_else(same);
             found.entry(guid).or_insert((identity, drive));
         }
@@ -217,22 +309,42 @@ impl Places {
     fn locate(&self, guid: u64, known: Option<&Identity>) -> Option<(&str, &Drive)> {
         let is_other = |drive: &Drive| known.is_some_and(|known| differs(known, drive));
         let labelled = || self.host.labelled(guid).map(|block| self.host.drive(block));
-        // ZFS may not have noticed yet that its disk was pulled and another one is in the slot. A copy of a disk has its label.
-        let open = self.open.get(&guid).and_then(|guid| self.ends.get(guid)?.as_deref());
+        // ZFS may not have noticed yet that its disk was pulled and another one is in the slot. A
+        // copy of a disk has its label.
+        let open = self
+            .open
+            .get(&guid)
+            .and_then(|guid| self.ends.get(guid)?.as_deref());
         let open = open.and_then(|block| Some((block, self.host.drive(block)?)));
-        let partition = || self.host.labelled(guid).max_by_key(|block| self.host.partition(block));
-        open.filter(|(_, drive)| !is_other(drive) || !drive.is_probed || labelled().any(|other| other == Some(drive)))
-            .or_else(|| partition().zip(only(labelled()).filter(|drive| !is_other(drive))))
+        let partition = || {
+            self.host
+                .labelled(guid)
+                .max_by_key(|block| self.host.partition(block))
+        };
+        open.filter(|(_, drive)| {
+            !is_other(drive) || !drive.is_probed || labelled().any(|other| other == Some(drive))
+        })
+        .or_else(|| partition().zip(only(labelled()).filter(|drive| !is_other(drive))))
     }
 }
 
-/// The partition that an open device of the same vdev uses. The disks of a vdev are usually partitioned alike.
+/// The partition that an open device of the same vdev uses. The disks of a vdev are usually
+/// partitioned alike.
 fn partition_of_neighbour(pool: &Pool, guid: u64, found: &Found<'_>) -> Option<u32> {
-    let top = pool.tops().iter().find(|top| top.walk().any(|one| one.guid == Some(guid)))?;
-    top.walk().filter(|other| other.is_open()).find_map(|other| found.get(&other.guid?)?.0.partition)
+    let top = pool
+        .tops()
+        .iter()
+        .find(|top| top.walk().any(|one| one.guid == Some(guid)))?;
+    top.walk()
+        .filter(|other| other.is_open())
+        .find_map(|other| found.get(&other.guid?)?.0.partition)
 }
 
 /// Whether `drive` has another serial number.
 fn differs(known: &Identity, drive: &Drive) -> bool {
-    known.serial.as_ref().zip(drive.identity.serial.as_ref()).is_some_and(|(known, now)| known != now)
+    known
+        .serial
+        .as_ref()
+        .zip(drive.identity.serial.as_ref())
+        .is_some_and(|(known, now)| known != now)
 }

@@ -1,9 +1,10 @@
 //! The physical disks of the pools: which disk a device is, and what people can find it by.
 //!
-//! A dead disk tells nothing, and its kernel name goes to another disk at the next boot. Therefore the [`Identity`] of a disk is read
-//! while it works, and remembered by the guid of its vdev.
+//! A dead disk tells nothing, and its kernel name goes to another disk at the next boot. Therefore
+//! the [`Identity`] of a disk is read while it works, and remembered by the guid of its vdev.
 //!
-//! - [`Host`] reads the disks of the machine from sysfs and the database of udev. No disk is opened or woken up.
+//! - [`Host`] reads the disks of the machine from sysfs and the database of udev. No disk is opened
+//!   or woken up.
 //! - [`Finder`] looks up the devices of a pool there, and remembers them.
 //! - [`Names`] gives each disk a short name that is unique on the host.
 //! - `survey` compares the disks of all pools, and `advice` decides the next step for each.
@@ -32,7 +33,8 @@ pub(crate) use survey::{Member, correct};
 
 use crate::families as f;
 
-/// A device of a pool with its physical disk. Two partitions of one disk are two of these, with the same identity and name.
+/// A device of a pool with its physical disk. Two partitions of one disk are two of these, with the
+/// same identity and name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk {
     /// The name of the pool.
@@ -78,15 +80,27 @@ pub(crate) fn samples(disks: &[Disk], advice: &[Advice], out: &mut SnapshotBuild
         out.push_some(&f::DISK_SIZE_BYTES, [pool, vdev], identity.size);
         if let Some(((order, _), (step, action))) = disk.repair.zip(advice.next.as_ref()) {
             let state = disk.state.unwrap_or(VdevState::Unknown);
-            out.push(&f::DISK_REPAIR_ORDER, [pool, vdev, step.word(), state.word()], order);
+            out.push(
+                &f::DISK_REPAIR_ORDER,
+                [pool, vdev, step.word(), state.word()],
+                order,
+            );
             out.push(&f::DISK_NEXT_STEP, [pool, vdev, action], 1_u64);
         }
         if let Some(steps) = &advice.replacement {
             out.push(&f::DISK_REPLACEMENT, [pool, vdev, steps], 1_u64);
         }
         if advice.earlier.errors > 0 || advice.earlier.fault {
-            let was = if advice.earlier.fault { "faulted" } else { "online" };
-            out.push(&f::DISK_EARLIER_ERRORS, [pool, vdev, was], advice.earlier.errors);
+            let was = if advice.earlier.fault {
+                "faulted"
+            } else {
+                "online"
+            };
+            out.push(
+                &f::DISK_EARLIER_ERRORS,
+                [pool, vdev, was],
+                advice.earlier.errors,
+            );
         }
     }
 }

@@ -23,26 +23,42 @@ impl<'a> Names<'a> {
         remembered: impl IntoIterator<Item = &'a Identity>,
         bays: &'a Bays,
     ) -> Names<'a> {
-        Names { connected: connected.into_iter().collect(), remembered: remembered.into_iter().collect(), bays }
+        Names {
+            connected: connected.into_iter().collect(),
+            remembered: remembered.into_iter().collect(),
+            bays,
+        }
     }
 
-    /// `bay 3, serial …K7PZ`, or without the bay; `None` if no number tells the disk from all others.
+    /// `bay 3, serial …K7PZ`, or without the bay; `None` if no number tells the disk from all
+    /// others.
     #[must_use]
     pub fn name(&self, disk: &Identity) -> Option<String> {
-        let serial =
-            self.ending(disk, |disk| disk.serial.as_deref().map(printed)).map(|serial| format!("serial {serial}"));
-        let number = serial.or_else(|| Some(format!("WWN {}", self.ending(disk, |disk| disk.wwn.as_deref())?)))?;
+        let serial = self
+            .ending(disk, |disk| disk.serial.as_deref().map(printed))
+            .map(|serial| format!("serial {serial}"));
+        let number = serial.or_else(|| {
+            Some(format!(
+                "WWN {}",
+                self.ending(disk, |disk| disk.wwn.as_deref())?
+            ))
+        })?;
         Some(self.with_bay(disk, number))
     }
 
-    /// The bay of a disk; `None` if another disk is in a bay of that name, which must not be pulled.
+    /// The bay of a disk; `None` if another disk is in a bay of that name, which must not be
+    /// pulled.
     #[must_use]
     pub fn bay(&self, disk: &Identity) -> Option<String> {
         let bay = self.bays.of(disk)?;
         let is_other = |other: &Identity| {
-            !other.is_same(disk) && (has_number(other) || has_number(disk) || other.slot != disk.slot)
+            !other.is_same(disk)
+                && (has_number(other) || has_number(disk) || other.slot != disk.slot)
         };
-        let is_taken = self.connected.iter().any(|other| self.bays.of(other) == Some(bay) && is_other(other));
+        let is_taken = self
+            .connected
+            .iter()
+            .any(|other| self.bays.of(other) == Some(bay) && is_other(other));
         (!is_taken).then(|| bay.to_owned())
     }
 
@@ -51,7 +67,8 @@ impl<'a> Names<'a> {
         if let Some(path) = vdev.path.as_deref().filter(|_| vdev.kind == VdevKind::File) {
             return format!("file {path}");
         }
-        self.name(disk).unwrap_or_else(|| self.with_bay(disk, format!("guid {guid} (serial unknown)")))
+        self.name(disk)
+            .unwrap_or_else(|| self.with_bay(disk, format!("guid {guid} (serial unknown)")))
     }
 
     fn with_bay(&self, disk: &Identity, number: String) -> String {
@@ -64,19 +81,37 @@ impl<'a> Names<'a> {
     /// The shortest end of a number of `disk` that the same number of no other disk has.
     fn ending(&self, disk: &Identity, number: fn(&Identity) -> Option<&str>) -> Option<String> {
         let own = number(disk)?;
-        // A disk that was moved is remembered in its old slot, so only those that are connected can be its twins.
-        let mut twins = self.connected.iter().filter(|other| number(other) == Some(own));
+        // A disk that was moved is remembered in its old slot, so only those that are connected can
+        // be its twins.
+        let mut twins = self
+            .connected
+            .iter()
+            .filter(|other| number(other) == Some(own));
         if twins.any(|other| !other.is_same(disk)) {
             return None;
         }
-        let others = self.connected.iter().chain(&self.remembered).filter_map(|other| number(other));
+        let others = self
+            .connected
+            .iter()
+            .chain(&self.remembered)
+            .filter_map(|other| number(other));
         let shared = |other: &str| {
             let pairs = own.chars().rev().zip(other.chars().rev());
-            pairs.take_while(|(ours, theirs)| ours.eq_ignore_ascii_case(theirs)).count()
+            pairs
+                .take_while(|(ours, theirs)| ours.eq_ignore_ascii_case(theirs))
+                .count()
         };
-        let needed = others.filter(|other| *other != own).map(shared).max().map_or(0, |shared| shared + 1);
+        let needed = others
+            .filter(|other| *other != own)
+            .map(shared)
+            .max()
+            .map_or(0, |shared| shared + 1);
         let hidden = own.chars().count().saturating_sub(needed.max(SHORTEST));
-        Some(if hidden > 1 { format!("…{}", own.chars().skip(hidden).collect::<String>()) } else { own.to_owned() })
+        Some(if hidden > 1 {
+            format!("…{}", own.chars().skip(hidden).collect::<String>())
+        } else {
+            own.to_owned()
+        })
     }
 }
 

@@ -1,5 +1,5 @@
-//! Adds to the reports of all pools what ZFS does not know: which disks are connected, what they did before the import, and how they do
-//! in other pools. Pure functions.
+//! Adds to the reports of all pools what ZFS does not know: which disks are connected, what they
+//! did before the import, and how they do in other pools. Pure functions.
 
 use gjallarhorn_zfs::parse::model::{Class, Pool, SpareState, Vdev, VdevState};
 use gjallarhorn_zfs::parse::repair::Step;
@@ -32,13 +32,17 @@ pub(crate) struct Member {
     pub(super) boots: bool,
     /// What ZFS has forgotten about it.
     pub(super) earlier: Damage,
-    /// ZFS has thrown its disk out: now, before the import or in another pool. Never set for a spare or cache.
+    /// ZFS has thrown its disk out: now, before the import or in another pool. Never set for a
+    /// spare or cache.
     pub(super) has_failed: bool,
 }
 
 impl Member {
     pub(super) fn serves(&self) -> bool {
-        matches!(self.disk.state, Some(VdevState::Online | VdevState::Degraded))
+        matches!(
+            self.disk.state,
+            Some(VdevState::Online | VdevState::Degraded)
+        )
     }
 
     /// Whether it is a spare or a cache.
@@ -52,13 +56,15 @@ impl Member {
 
     /// Whether both are in one top-level vdev.
     pub(super) fn is_beside(&self, other: &Member) -> bool {
-        self.disk.pool == other.disk.pool && self.disk.vdev.split('/').next() == other.disk.vdev.split('/').next()
+        self.disk.pool == other.disk.pool
+            && self.disk.vdev.split('/').next() == other.disk.vdev.split('/').next()
     }
 
     /// Whether both are known to be on one physical disk.
     pub(super) fn shares_disk(&self, other: &Member) -> bool {
         let (ours, theirs) = (&self.disk, &other.disk);
-        ours.device.is_some() && ours.device == theirs.device || ours.identity.is_same(&theirs.identity)
+        ours.device.is_some() && ours.device == theirs.device
+            || ours.identity.is_same(&theirs.identity)
     }
 
     /// Whether its whole disk is lost, and not only this partition.
@@ -69,26 +75,50 @@ impl Member {
 }
 
 /// Corrects `pool` and its `members`. `all` has the members of all pools.
-pub(crate) fn correct(name: &str, pool: &mut Pool, members: &mut [Member], all: &[Member], history: &History) {
+pub(crate) fn correct(
+    name: &str,
+    pool: &mut Pool,
+    members: &mut [Member],
+    all: &[Member],
+    history: &History,
+) {
     let failed = history.failed(name);
     for member in &mut *members {
         member.has_failed = failed.contains(&member.disk.guid) && !member.is_apart();
     }
-    let mut order = members.iter().filter_map(|member| member.disk.repair).map(|(order, _)| order).max().unwrap_or(0);
-    for member in members.iter_mut().filter(|member| member.disk.state == Some(VdevState::Online)) {
+    let mut order = members
+        .iter()
+        .filter_map(|member| member.disk.repair)
+        .map(|(order, _)| order)
+        .max()
+        .unwrap_or(0);
+    for member in members
+        .iter_mut()
+        .filter(|member| member.disk.state == Some(VdevState::Online))
+    {
         if member.is_apart() {
             correct_spare(pool, member);
             continue;
         }
-        // An idle pool does not notice the loss for days. Its alert would then ring a second time for the same disk.
-        let is_lost = all.iter().any(|other| other.has_lost_disk() && other.shares_disk(member));
+        // An idle pool does not notice the loss for days. Its alert would then ring a second time
+        // for the same disk.
+        let is_lost = all
+            .iter()
+            .any(|other| other.has_lost_disk() && other.shares_disk(member));
         if let Some(root) = pool.root.as_mut().filter(|_| is_lost) {
             discount(root, member.disk.guid);
         }
         member.has_failed |= is_lost;
         if member.has_failed && member.disk.repair.is_none() {
             order += 1;
-            member.disk.repair = Some((order, if member.is_being_replaced() { Step::Wait } else { Step::Replace }));
+            member.disk.repair = Some((
+                order,
+                if member.is_being_replaced() {
+                    Step::Wait
+                } else {
+                    Step::Replace
+                },
+            ));
         }
     }
 }
@@ -100,8 +130,13 @@ fn correct_spare(pool: &mut Pool, member: &mut Member) {
         _ if member.earlier.fault => VdevState::Faulted,
         _ => return,
     };
-    let mut idle = pool.spares.iter_mut().filter(|spare| spare_state(spare) == Some(SpareState::Available));
-    if let Some(stats) = idle.find(|spare| spare.guid == Some(member.disk.guid)).and_then(|spare| spare.stats.as_mut())
+    let mut idle = pool
+        .spares
+        .iter_mut()
+        .filter(|spare| spare_state(spare) == Some(SpareState::Available));
+    if let Some(stats) = idle
+        .find(|spare| spare.guid == Some(member.disk.guid))
+        .and_then(|spare| spare.stats.as_mut())
     {
         (stats.state, member.disk.state) = (Some(state), Some(state));
     }
@@ -110,5 +145,7 @@ fn correct_spare(pool: &mut Pool, member: &mut Member) {
 /// Leaves a device out of the redundancy.
 fn discount(vdev: &mut Vdev, guid: u64) {
     vdev.incomplete |= vdev.guid == Some(guid);
-    vdev.children.iter_mut().for_each(|child| discount(child, guid));
+    vdev.children
+        .iter_mut()
+        .for_each(|child| discount(child, guid));
 }

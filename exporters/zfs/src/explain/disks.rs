@@ -1,4 +1,5 @@
-//! The disks of a pool in `explain zfs`: one table of all of them, and what to do about those that need attention.
+//! The disks of a pool in `explain zfs`: one table of all of them, and what to do about those that
+//! need attention.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,7 +14,9 @@ use crate::numbers::float;
 use crate::observe::spare_state;
 use crate::role::Report;
 
-const HEADINGS: [&str; 8] = ["STATE", "BAY", "SERIAL", "ERRORS", "TEMP", "READ", "WRITE", "VDEV"];
+const HEADINGS: [&str; 8] = [
+    "STATE", "BAY", "SERIAL", "ERRORS", "TEMP", "READ", "WRITE", "VDEV",
+];
 
 /// From this ratio on, the alert ZfsDiskLagging counts the time.
 const SLOW: f64 = 3.0;
@@ -22,31 +25,73 @@ const SLOW: f64 = 3.0;
 pub(super) fn write(report: &Report, temperatures: &BTreeMap<String, i16>, out: &mut String) {
     // A spare in use has one guid and two places.
     let vdev = |disk: &Disk| report.pool.vdevs().find(|vdev| vdev.name == disk.vdev);
-    let disks: Vec<_> = report.disks.iter().filter_map(|disk| Some((disk, vdev(disk)?))).collect();
+    let disks: Vec<_> = report
+        .disks
+        .iter()
+        .filter_map(|disk| Some((disk, vdev(disk)?)))
+        .collect();
     if disks.is_empty() {
         return;
     }
-    let _ =
-        writeln!(out, "  disks       errors are read/write/checksum, times the mean latency, both since the import");
-    table(disks.iter().map(|(disk, vdev)| row(disk, vdev, temperatures)), out);
+    let _ = writeln!(
+        out,
+        "  disks       errors are read/write/checksum, times the mean latency, both since the import"
+    );
+    table(
+        disks
+            .iter()
+            .map(|(disk, vdev)| row(disk, vdev, temperatures)),
+        out,
+    );
     advice(report, out);
     for (disk, vdev) in &disks {
-        if matches!(vdev.class, Class::Spare | Class::Cache) && has_failed(vdev) && disk.repair.is_none() {
-            let _ = writeln!(out, "  failed      {} ({}): {}", vdev.class.word(), disk.name, disk.replace);
+        if matches!(vdev.class, Class::Spare | Class::Cache)
+            && has_failed(vdev)
+            && disk.repair.is_none()
+        {
+            let _ = writeln!(
+                out,
+                "  failed      {} ({}): {}",
+                vdev.class.word(),
+                disk.name,
+                disk.replace
+            );
         }
-        if let Some(ratio) = report.slowdown.ratios.get(&disk.vdev).filter(|ratio| **ratio > SLOW) {
-            let _ = writeln!(out, "  slow        {}: {ratio:.0} times slower than its neighbours just now", disk.name);
+        if let Some(ratio) = report
+            .slowdown
+            .ratios
+            .get(&disk.vdev)
+            .filter(|ratio| **ratio > SLOW)
+        {
+            let _ = writeln!(
+                out,
+                "  slow        {}: {ratio:.0} times slower than its neighbours just now",
+                disk.name
+            );
         }
     }
 }
 
 fn advice(report: &Report, out: &mut String) {
     let all = || report.disks.iter().zip(&report.advice);
-    for (disk, advice) in all().filter(|(_, advice)| advice.earlier.errors > 0 || advice.earlier.fault) {
-        let fault = if advice.earlier.fault { "a fault and " } else { "" };
-        let errors = format!("{} error{}", advice.earlier.errors, if advice.earlier.errors == 1 { "" } else { "s" });
-        let _ =
-            writeln!(out, "  earlier     {} (guid {}): {fault}{errors} that ZFS has forgotten", disk.name, disk.guid);
+    for (disk, advice) in
+        all().filter(|(_, advice)| advice.earlier.errors > 0 || advice.earlier.fault)
+    {
+        let fault = if advice.earlier.fault {
+            "a fault and "
+        } else {
+            ""
+        };
+        let errors = format!(
+            "{} error{}",
+            advice.earlier.errors,
+            if advice.earlier.errors == 1 { "" } else { "s" }
+        );
+        let _ = writeln!(
+            out,
+            "  earlier     {} (guid {}): {fault}{errors} that ZFS has forgotten",
+            disk.name, disk.guid
+        );
     }
     let steps = all().filter_map(|(disk, advice)| Some((disk.repair?.0, &advice.next.as_ref()?.1)));
     for (order, action) in steps.collect::<BTreeMap<_, _>>() {
@@ -61,18 +106,33 @@ fn has_failed(vdev: &Vdev) -> bool {
 fn row(disk: &Disk, vdev: &Vdev, temperatures: &BTreeMap<String, i16>) -> [String; 8] {
     let serial = disk.identity.serial.as_ref();
     let spare = spare_state(vdev).filter(|_| vdev.class == Class::Spare && !has_failed(vdev));
-    let errors = vdev
-        .stats
-        .as_ref()
-        .and_then(|stats| Some(format!("{}/{}/{}", stats.read_errors?, stats.write_errors?, stats.checksum_errors?)));
+    let errors = vdev.stats.as_ref().and_then(|stats| {
+        Some(format!(
+            "{}/{}/{}",
+            stats.read_errors?, stats.write_errors?, stats.checksum_errors?
+        ))
+    });
     let latency = |all: &Option<Latencies>| all.as_ref().filter(|_| does_io(vdev)).and_then(mean);
-    let class = if vdev.class == Class::Normal { String::new() } else { format!("{} ", vdev.class.word()) };
+    let class = if vdev.class == Class::Normal {
+        String::new()
+    } else {
+        format!("{} ", vdev.class.word())
+    };
     let cells = [
-        spare.map(SpareState::word).or(vdev.state().map(|state| state.word())).map(str::to_owned),
+        spare
+            .map(SpareState::word)
+            .or(vdev.state().map(|state| state.word()))
+            .map(str::to_owned),
         disk.bay.clone(),
-        Some(serial.map_or(disk.name.as_str(), |serial| printed(serial)).to_owned()),
+        Some(
+            serial
+                .map_or(disk.name.as_str(), |serial| printed(serial))
+                .to_owned(),
+        ),
         errors,
-        serial.and_then(|serial| temperatures.get(serial)).map(|celsius| format!("{celsius} °C")),
+        serial
+            .and_then(|serial| temperatures.get(serial))
+            .map(|celsius| format!("{celsius} °C")),
         latency(&vdev.activity.reads),
         latency(&vdev.activity.writes),
         Some(class + &vdev.name),
@@ -81,15 +141,31 @@ fn row(disk: &Disk, vdev: &Vdev, temperatures: &BTreeMap<String, i16>) -> [Strin
 }
 
 fn mean(all: &Latencies) -> Option<String> {
-    (all.count() > 0).then(|| format!("{:.1} ms", all.sum().as_secs_f64() * 1000.0 / float(all.count())))
+    (all.count() > 0).then(|| {
+        format!(
+            "{:.1} ms",
+            all.sum().as_secs_f64() * 1000.0 / float(all.count())
+        )
+    })
 }
 
 fn table(rows: impl Iterator<Item = [String; 8]>, out: &mut String) {
-    let rows: Vec<_> = std::iter::once(HEADINGS.map(str::to_owned)).chain(rows).collect();
-    let width = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|cell| cell.chars().count()).max();
+    let rows: Vec<_> = std::iter::once(HEADINGS.map(str::to_owned))
+        .chain(rows)
+        .collect();
+    let width = |at: usize| {
+        rows.iter()
+            .filter_map(|row| row.get(at))
+            .map(|cell| cell.chars().count())
+            .max()
+    };
     let widths: [usize; 8] = std::array::from_fn(|at| width(at).unwrap_or(0));
     for row in &rows {
-        let cells: Vec<_> = row.iter().zip(widths).map(|(cell, width)| format!("{cell:<width$}")).collect();
+        let cells: Vec<_> = row
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| format!("{cell:<width$}"))
+            .collect();
         let _ = writeln!(out, "    {}", cells.join("  ").trim_end());
     }
 }

@@ -1,14 +1,16 @@
 //! Which disks still have to be resilvered.
 //!
-//! The kernel reports a disk that came back as ONLINE at once but begins its resilver seconds later. In between the pool seems
-//! to be healthy, so earlier reports are used to find out whether the disk has all its data.
+//! The kernel reports a disk that came back as ONLINE at once but begins its resilver seconds
+//! later. In between the pool seems to be healthy, so earlier reports are used to find out whether
+//! the disk has all its data.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_zfs::parse::model::{Pool, Scan, ScanFunction, ScanResult, Vdev};
 use serde::{Deserialize, Serialize};
 
-/// A disk that missed no writes is not resilvered. If no resilver has begun after this many seconds, none is needed.
+/// A disk that missed no writes is not resilvered. If no resilver has begun after this many
+/// seconds, none is needed.
 const NO_RESILVER_SECONDS: u64 = 300;
 
 /// A disk that was unavailable, or whose resilver had to wait, in an earlier report.
@@ -20,13 +22,19 @@ pub struct Outdated {
     back: Option<u64>,
 }
 
-/// Marks the disks of `pool` that are available again and not resilvered yet as incomplete. `known` has the outdated disks by
-/// guid.
+/// Marks the disks of `pool` that are available again and not resilvered yet as incomplete. `known`
+/// has the outdated disks by guid.
 pub(super) fn mark(known: &mut BTreeMap<u64, Outdated>, pool: &mut Pool, now: u64) {
     let scan = pool.scan.clone();
     let whole = pool.problems.is_empty();
     // Nothing is written to a pool that is not open, so its disks miss no writes.
-    let Some(root) = pool.root.as_mut().filter(|root| root.serves() == Some(true)) else { return };
+    let Some(root) = pool
+        .root
+        .as_mut()
+        .filter(|root| root.serves() == Some(true))
+    else {
+        return;
+    };
     let mut present = BTreeSet::new();
     each_leaf(root, &mut |disk| {
         let Some(guid) = disk.guid else { return };
@@ -49,19 +57,42 @@ fn each_leaf(vdev: &mut Vdev, visit: &mut impl FnMut(&mut Vdev)) {
     }
 }
 
-fn is_outdated(known: &mut BTreeMap<u64, Outdated>, guid: u64, disk: &Vdev, scan: Option<&Scan>, now: u64) -> bool {
-    let Some(serves) = disk.serves() else { return known.contains_key(&guid) };
-    let waits = disk.stats.as_ref().is_some_and(|stats| stats.resilver_deferred == Some(true));
+fn is_outdated(
+    known: &mut BTreeMap<u64, Outdated>,
+    guid: u64,
+    disk: &Vdev,
+    scan: Option<&Scan>,
+    now: u64,
+) -> bool {
+    let Some(serves) = disk.serves() else {
+        return known.contains_key(&guid);
+    };
+    let waits = disk
+        .stats
+        .as_ref()
+        .is_some_and(|stats| stats.resilver_deferred == Some(true));
     if !serves || waits {
-        known.insert(guid, Outdated { scan: scan.and_then(|scan| scan.start), back: None });
+        known.insert(
+            guid,
+            Outdated {
+                scan: scan.and_then(|scan| scan.start),
+                back: None,
+            },
+        );
         return true;
     }
-    let Some(outdated) = known.get_mut(&guid) else { return false };
+    let Some(outdated) = known.get_mut(&guid) else {
+        return false;
+    };
     // The clock may have been set back.
     let back = outdated.back.map_or(now, |back| back.min(now));
     outdated.back = Some(back);
     let is_over = match scan.filter(|scan| scan.start != outdated.scan) {
-        Some(scan) if scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running => false,
+        Some(scan)
+            if scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running =>
+        {
+            false
+        }
         Some(scan) if scan.result == ScanResult::Finished && was_written(disk) => true,
         _ => now - back >= NO_RESILVER_SECONDS,
     };
@@ -73,5 +104,8 @@ fn is_outdated(known: &mut BTreeMap<u64, Outdated>, guid: u64, disk: &Vdev, scan
 
 /// Whether the last scan wrote to this disk. Otherwise it was the resilver of another disk.
 fn was_written(disk: &Vdev) -> bool {
-    disk.stats.as_ref().and_then(|stats| stats.scan_processed).is_some_and(|bytes| bytes > 0)
+    disk.stats
+        .as_ref()
+        .and_then(|stats| stats.scan_processed)
+        .is_some_and(|bytes| bytes > 0)
 }

@@ -1,5 +1,6 @@
-//! The errors and faults of disks. ZFS forgets both at an import, and takes a faulted disk back (`vdev_alloc` in OpenZFS `vdev.c`). It
-//! also resets the counters of a disk that is pulled (`spa_async_remove`).
+//! The errors and faults of disks. ZFS forgets both at an import, and takes a faulted disk back
+//! (`vdev_alloc` in OpenZFS `vdev.c`). It also resets the counters of a disk that is pulled
+//! (`spa_async_remove`).
 
 use std::collections::BTreeSet;
 
@@ -32,8 +33,8 @@ pub(super) struct Trouble {
     earlier: Damage,
     /// When that last changed, in seconds since 1970.
     changed: u64,
-    /// The starts of the last scan and the last complete scrub when the device last went wrong. Any other scrub began later, even if
-    /// the clock was set.
+    /// The starts of the last scan and the last complete scrub when the device last went wrong. Any
+    /// other scrub began later, even if the clock was set.
     scans: [Option<u64>; 2],
     /// It is a spare that is not in use.
     is_idle: bool,
@@ -47,9 +48,13 @@ impl Damage {
     fn of(device: &Vdev) -> Option<Damage> {
         let stats = device.stats.as_ref()?;
         Some(Damage {
-            errors: stats.read_errors?.saturating_add(stats.write_errors?).saturating_add(stats.checksum_errors?),
+            errors: stats
+                .read_errors?
+                .saturating_add(stats.write_errors?)
+                .saturating_add(stats.checksum_errors?),
             // A pool does not depend on its cache.
-            fault: matches!(stats.state?, VdevState::Faulted | VdevState::Degraded) && device.class != Class::Cache,
+            fault: matches!(stats.state?, VdevState::Faulted | VdevState::Degraded)
+                && device.class != Class::Cache,
         })
     }
 }
@@ -63,10 +68,17 @@ impl Trouble {
     }
 
     fn update(&mut self, device: &Vdev, scans: [Option<u64>; 2]) {
-        let (Some(state), Some(mut now)) = (device.state(), Damage::of(device)) else { return };
+        let (Some(state), Some(mut now)) = (device.state(), Damage::of(device)) else {
+            return;
+        };
         self.is_idle = device.class == Class::Spare;
         // No scrub reads such a device, and its counters say nothing about the disk.
-        if self.is_idle || matches!(state, VdevState::Removed | VdevState::CantOpen | VdevState::Closed) {
+        if self.is_idle
+            || matches!(
+                state,
+                VdevState::Removed | VdevState::CantOpen | VdevState::Closed
+            )
+        {
             self.carry();
             self.scans = scans;
             return;
@@ -96,13 +108,22 @@ impl History {
         let scrub = self.pool(name).and_then(|past| past.scrub.as_ref()?.start);
         let scans = [report.scan.as_ref().and_then(|scan| scan.start), scrub];
         let import = (moment.boot.map(str::to_owned), report.imported);
-        // In a report that could only be read in part, the time of the import or a disk may be missing.
+        // In a report that could only be read in part, the time of the import or a disk may be
+        // missing.
         let is_whole = report.problems.is_empty();
         let mut present = BTreeSet::new();
-        for device in report.vdevs().filter(|vdev| vdev.is_leaf() && (is_whole || report.imported.is_some())) {
+        for device in report
+            .vdevs()
+            .filter(|vdev| vdev.is_leaf() && (is_whole || report.imported.is_some()))
+        {
             // A spare in use is listed a second time.
-            let Some(guid) = device.guid.filter(|guid| present.insert(*guid)) else { continue };
-            let trouble = self.troubles.entry(guid).or_insert_with(|| Trouble { pool, ..Trouble::default() });
+            let Some(guid) = device.guid.filter(|guid| present.insert(*guid)) else {
+                continue;
+            };
+            let trouble = self.troubles.entry(guid).or_insert_with(|| Trouble {
+                pool,
+                ..Trouble::default()
+            });
             // Several pools can share a spare.
             if device.class == Class::Spare && trouble.pool != pool {
                 continue;
@@ -120,38 +141,69 @@ impl History {
         self.troubles.retain(|guid, trouble| {
             let has_left = is_whole && trouble.pool == pool && !present.contains(guid);
             let is_sound = trouble.shown.is_none() && trouble.earlier.is_none();
-            !has_left && !is_sound && self.pools.values().any(|past| past.guid == Some(trouble.pool))
+            !has_left
+                && !is_sound
+                && self
+                    .pools
+                    .values()
+                    .any(|past| past.guid == Some(trouble.pool))
         });
     }
 
     /// What ZFS has forgotten about the device with this guid.
     pub(crate) fn earlier(&self, guid: u64) -> Damage {
-        self.troubles.get(&guid).map(|trouble| trouble.earlier).unwrap_or_default()
+        self.troubles
+            .get(&guid)
+            .map(|trouble| trouble.earlier)
+            .unwrap_or_default()
     }
 
     /// The devices on a disk about which ZFS has forgotten something, each with the time of that.
     pub(crate) fn troubled(&self) -> impl Iterator<Item = (u64, u64)> {
-        let troubled = self.troubles.iter().filter(|(_, trouble)| !trouble.earlier.is_none());
-        troubled.flat_map(|(guid, trouble)| self.on_same_disk(*guid).into_iter().map(|guid| (guid, trouble.changed)))
+        let troubled = self
+            .troubles
+            .iter()
+            .filter(|(_, trouble)| !trouble.earlier.is_none());
+        troubled.flat_map(|(guid, trouble)| {
+            self.on_same_disk(*guid)
+                .into_iter()
+                .map(|guid| (guid, trouble.changed))
+        })
     }
 
     /// Forgets what ZFS has forgotten about the physical disk of a device.
     pub(crate) fn clear(&mut self, guid: u64) {
         for guid in self.on_same_disk(guid) {
-            self.troubles.entry(guid).and_modify(|trouble| trouble.earlier = Damage::default());
+            self.troubles
+                .entry(guid)
+                .and_modify(|trouble| trouble.earlier = Damage::default());
         }
     }
 
     /// The devices of the pool `name` whose physical disk has a fault in any pool.
     pub(crate) fn failed(&self, name: &str) -> BTreeSet<u64> {
-        let Some(past) = self.pool(name) else { return BTreeSet::new() };
-        let is_in_use = |pool| self.pools.values().any(|past| past.guid == Some(pool) && past.removed.is_none());
+        let Some(past) = self.pool(name) else {
+            return BTreeSet::new();
+        };
+        let is_in_use = |pool| {
+            self.pools
+                .values()
+                .any(|past| past.guid == Some(pool) && past.removed.is_none())
+        };
         let mut failed = BTreeSet::new();
-        for (guid, trouble) in self.troubles.iter().filter(|(_, trouble)| trouble.has_failed()) {
+        for (guid, trouble) in self
+            .troubles
+            .iter()
+            .filter(|(_, trouble)| trouble.has_failed())
+        {
             if past.guid == Some(trouble.pool) {
                 failed.insert(*guid);
             } else if is_in_use(trouble.pool) {
-                failed.extend(self.on_same_disk(*guid).into_iter().filter(|other| past.disks.contains_key(other)));
+                failed.extend(
+                    self.on_same_disk(*guid)
+                        .into_iter()
+                        .filter(|other| past.disks.contains_key(other)),
+                );
             }
         }
         failed
@@ -161,6 +213,9 @@ impl History {
     fn on_same_disk(&self, guid: u64) -> BTreeSet<u64> {
         let own = self.pools.values().find_map(|past| past.disks.get(&guid));
         let all = self.pools.values().flat_map(|past| &past.disks);
-        all.filter(|(_, disk)| own.is_some_and(|own| own.is_same(disk))).map(|(guid, _)| *guid).chain([guid]).collect()
+        all.filter(|(_, disk)| own.is_some_and(|own| own.is_same(disk)))
+            .map(|(guid, _)| *guid)
+            .chain([guid])
+            .collect()
     }
 }

@@ -29,11 +29,41 @@ fn the_remaining_time_is_estimated_from_the_current_pass() {
 #[test]
 fn an_unknown_remaining_time_is_absent() {
     let unknown = [
-        ("paused", Scan { paused: true, ..running() }),
-        ("nothing read yet", Scan { pass_issued: Some(0), ..running() }),
-        ("more read than there was", Scan { issued: Some(5000), ..running() }),
-        ("no start", Scan { pass_start: None, ..running() }),
-        ("no total", Scan { total: None, ..running() }),
+        (
+            "paused",
+            Scan {
+                paused: true,
+                ..running()
+            },
+        ),
+        (
+            "nothing read yet",
+            Scan {
+                pass_issued: Some(0),
+                ..running()
+            },
+        ),
+        (
+            "more read than there was",
+            Scan {
+                issued: Some(5000),
+                ..running()
+            },
+        ),
+        (
+            "no start",
+            Scan {
+                pass_start: None,
+                ..running()
+            },
+        ),
+        (
+            "no total",
+            Scan {
+                total: None,
+                ..running()
+            },
+        ),
     ];
     for (why, scan) in unknown {
         assert_eq!(remaining(&scan, 1200), None, "{why}");

@@ -29,7 +29,9 @@ impl TryFrom<String> for DiskKey {
         let key = written.trim();
         let key = key.strip_prefix("/dev/disk/by-path/").unwrap_or(key);
         if key.is_empty() || key.starts_with('/') {
-            return Err(format!("`{written}` is not a serial number, a name in /dev/disk/by-path, or `megaraid,N`"));
+            return Err(format!(
+                "`{written}` is not a serial number, a name in /dev/disk/by-path, or `megaraid,N`"
+            ));
         }
         Ok(DiskKey(key.to_owned()))
     }
@@ -44,9 +46,13 @@ impl TryFrom<String> for DeviceType {
     type Error = String;
 
     fn try_from(written: String) -> Result<DeviceType, String> {
-        let is_word = written.chars().all(|letter| letter.is_ascii_alphanumeric() || ",+/-".contains(letter));
+        let is_word = written
+            .chars()
+            .all(|letter| letter.is_ascii_alphanumeric() || ",+/-".contains(letter));
         if !is_word || !written.starts_with(|letter: char| letter.is_ascii_alphanumeric()) {
-            return Err(format!("`{written}` is not a type for `smartctl -d`, such as `sat` or `sntrealtek`"));
+            return Err(format!(
+                "`{written}` is not a type for `smartctl -d`, such as `sat` or `sntrealtek`"
+            ));
         }
         Ok(DeviceType(written))
     }
@@ -55,6 +61,9 @@ impl TryFrom<String> for DeviceType {
 impl Config {
     /// Every disk that the section names.
     pub(super) fn keys(&self) -> impl Iterator<Item = &DiskKey> {
-        self.ignore.iter().chain(&self.wake).chain(self.types.keys())
+        self.ignore
+            .iter()
+            .chain(&self.wake)
+            .chain(self.types.keys())
     }
 }

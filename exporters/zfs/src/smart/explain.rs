@@ -14,16 +14,30 @@ use super::readings::{Disk, FILE, Readings, State};
 pub(super) fn text(readings: Result<&Readings, &Failure>, now: u64) -> String {
     let readings = match readings {
         Ok(readings) => readings,
-        Err(failure) => return format!("The health of the disks is unknown.\n  {}\n", chain(failure)),
+        Err(failure) => {
+            return format!(
+                "The health of the disks is unknown.\n  {}\n",
+                chain(failure)
+            );
+        }
     };
-    let mut out = format!("The timer ran {} (/{FILE}).\n", since(readings.written, now));
+    let mut out = format!(
+        "The timer ran {} (/{FILE}).\n",
+        since(readings.written, now)
+    );
     if readings.disks.is_empty() {
         out.push_str("It has found no SATA, SAS, USB or NVMe disk.\n");
     }
-    readings.disks.iter().for_each(|one| disk(one, now, &mut out));
+    readings
+        .disks
+        .iter()
+        .for_each(|one| disk(one, now, &mut out));
     if !readings.unused_keys.is_empty() {
         let keys = listed(readings.unused_keys.iter().map(String::as_str));
-        let _ = writeln!(out, "\nIn `smart:` of the configuration, but no disk of this host: {keys}");
+        let _ = writeln!(
+            out,
+            "\nIn `smart:` of the configuration, but no disk of this host: {keys}"
+        );
     }
     out
 }
@@ -38,14 +52,37 @@ fn line(name: &str, text: &str, out: &mut String) {
 
 fn disk(disk: &Disk, now: u64, out: &mut String) {
     let _ = writeln!(out, "\nDisk {}", disk.name);
-    let about = [&disk.model, &disk.serial].into_iter().filter(|text| !text.is_empty()).map(String::as_str);
-    line("is", &format!("{} (smartctl -a {})", listed(about), disk.arguments), out);
-    let read = disk.read.map_or("never".to_owned(), |read| since(read, now));
+    let about = [&disk.model, &disk.serial]
+        .into_iter()
+        .filter(|text| !text.is_empty())
+        .map(String::as_str);
+    line(
+        "is",
+        &format!("{} (smartctl -a {})", listed(about), disk.arguments),
+        out,
+    );
+    let read = disk
+        .read
+        .map_or("never".to_owned(), |read| since(read, now));
     match (disk.reading(), disk.state) {
-        (Err(failure), _) => line("read", &format!("{read}; now it FAILS: {}", chain(&failure)), out),
+        (Err(failure), _) => line(
+            "read",
+            &format!("{read}; now it FAILS: {}", chain(&failure)),
+            out,
+        ),
         (Ok(reading), state) => {
-            line("read", &if state == State::Read { read } else { format!("{read}; {}", disk.why) }, out);
-            reading.iter().for_each(|reading| health(disk, reading, out));
+            line(
+                "read",
+                &if state == State::Read {
+                    read
+                } else {
+                    format!("{read}; {}", disk.why)
+                },
+                out,
+            );
+            reading
+                .iter()
+                .for_each(|reading| health(disk, reading, out));
         }
     }
 }
@@ -58,20 +95,46 @@ fn health(disk: &Disk, reading: &Reading, out: &mut String) {
         Problem::Spare => "FEW SPARE BLOCKS",
         Problem::Temperature => "TOO HOT OR TOO COLD",
     });
-    let has_pending = reading.errors.get(&Errors::Pending).is_some_and(|count| *count > 0);
-    let problems: Vec<&str> = problems.chain(has_pending.then_some("UNREADABLE SECTORS")).collect();
-    line("health", &if problems.is_empty() { "passed".to_owned() } else { problems.join(", ") }, out);
-    let errors = reading.errors.iter().map(|(kind, count)| match disk.new_errors(*kind) {
-        Some(new @ 1..) => format!("{count} {} ({new} NEW)", kind.word()),
-        _ => format!("{count} {}", kind.word()),
-    });
+    let has_pending = reading
+        .errors
+        .get(&Errors::Pending)
+        .is_some_and(|count| *count > 0);
+    let problems: Vec<&str> = problems
+        .chain(has_pending.then_some("UNREADABLE SECTORS"))
+        .collect();
+    line(
+        "health",
+        &if problems.is_empty() {
+            "passed".to_owned()
+        } else {
+            problems.join(", ")
+        },
+        out,
+    );
+    let errors = reading
+        .errors
+        .iter()
+        .map(|(kind, count)| match disk.new_errors(*kind) {
+            Some(new @ 1..) => format!("{count} {} ({new} NEW)", kind.word()),
+            _ => format!("{count} {}", kind.word()),
+        });
     let facts = [
         reading.temperature.map(|celsius| format!("{celsius} °C")),
         reading.wear.map(|percent| format!("{percent} % worn")),
         reading.hours.map(|hours| format!("{hours} hours of power")),
     ];
-    for (name, parts) in [("errors", errors.collect::<Vec<_>>()), ("condition", facts.into_iter().flatten().collect())]
-    {
-        line(name, &if parts.is_empty() { "not reported".to_owned() } else { parts.join(", ") }, out);
+    for (name, parts) in [
+        ("errors", errors.collect::<Vec<_>>()),
+        ("condition", facts.into_iter().flatten().collect()),
+    ] {
+        line(
+            name,
+            &if parts.is_empty() {
+                "not reported".to_owned()
+            } else {
+                parts.join(", ")
+            },
+            out,
+        );
     }
 }

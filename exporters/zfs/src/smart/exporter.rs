@@ -1,4 +1,5 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`SmartExporter`].
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists
+//! [`SmartExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -20,7 +21,8 @@ use super::readings::{Disk, FILE, Readings};
 
 /// The source of the file.
 pub(super) const TIMER: &str = "timer";
-/// The source of the readings in it. A disk is an item, by its serial number, while it cannot be read.
+/// The source of the readings in it. A disk is an item, by its serial number, while it cannot be
+/// read.
 pub(super) const DISKS: &str = "disks";
 const INTERVAL: Duration = Duration::from_secs(60);
 
@@ -37,11 +39,13 @@ pub struct SmartExporter;
 impl Exporter for SmartExporter {
     type Config = Config;
 
-    const ABOUT: &str = "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
+    const ABOUT: &str =
+        "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
     const PORT: u16 = 19140;
     const TABLE: &[&Definition] = TABLE;
     const RULES: &str = include_str!("../../../../rules/essential/smart.yaml");
-    /// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves an old file, which is reported.
+    /// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves
+    /// an old file, which is reported.
     const IS_CONFIGURED: bool = true;
 
     /// Finds out whether the timer has written its file on the machine below `root`.
@@ -50,14 +54,22 @@ impl Exporter for SmartExporter {
     /// `absent` if it has not.
     fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
         match Root::new(root).entry(FILE)? {
-            Entry::Absent => Err(Failure::new(FailureKind::Absent, "find", format!("/{FILE}"))
-                .because("`sudo gjallarhorn-exporter setup --smart` starts the timer that writes it")),
+            Entry::Absent => Err(
+                Failure::new(FailureKind::Absent, "find", format!("/{FILE}")).because(
+                    "`sudo gjallarhorn-exporter setup --smart` starts the timer that writes it",
+                ),
+            ),
             _ => Ok("the readings of the timer gjallarhorn-smart".to_owned()),
         }
     }
 
     /// Creates the role. It keeps no data of its own.
-    fn build(_config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    fn build(
+        _config: &Config,
+        root: &Path,
+        _state: &Path,
+        health: &Health,
+    ) -> Result<Arc<dyn Role>, Failure> {
         Ok(Arc::new(Smart::new(root, health)))
     }
 
@@ -70,19 +82,37 @@ gjallarhorn_service::deprecated_role_names!(SmartExporter);
 
 impl Smart {
     pub(super) fn new(root: &Path, health: &Health) -> Smart {
-        Smart { root: Root::new(root), results: Results::new("smart", health) }
+        Smart {
+            root: Root::new(root),
+            results: Results::new("smart", health),
+        }
     }
 
     fn round(&self, now: Timestamp) -> Result<(), Failure> {
         let seconds = now.unix.as_secs();
-        let readings = Readings::current(&self.root, seconds).inspect_err(|_| self.results.clear(TIMER, ""))?;
+        let readings = Readings::current(&self.root, seconds)
+            .inspect_err(|_| self.results.clear(TIMER, ""))?;
         self.results.found(true);
         let disks: Vec<Parsed> = readings.disks.into_iter().map(parsed).collect();
-        self.results.put(TIMER, "", now, observe::samples(&disks, seconds));
-        let failures = || disks.iter().filter_map(|(disk, reading)| Some((&disk.serial, reading.as_ref().err()?)));
-        self.results.withdraw_others(DISKS, &failures().map(|(serial, _)| serial.clone()).collect());
-        failures().for_each(|(serial, failure)| self.results.report(DISKS, serial, now, Some(failure)));
-        self.results.report(DISKS, "", now, failures().next().map(|(_, failure)| failure));
+        self.results
+            .put(TIMER, "", now, observe::samples(&disks, seconds));
+        let failures = || {
+            disks
+                .iter()
+                .filter_map(|(disk, reading)| Some((&disk.serial, reading.as_ref().err()?)))
+        };
+        self.results.withdraw_others(
+            DISKS,
+            &failures().map(|(serial, _)| serial.clone()).collect(),
+        );
+        failures()
+            .for_each(|(serial, failure)| self.results.report(DISKS, serial, now, Some(failure)));
+        self.results.report(
+            DISKS,
+            "",
+            now,
+            failures().next().map(|(_, failure)| failure),
+        );
         Ok(())
     }
 }

@@ -1,6 +1,8 @@
-//! The metrics of the smart role. `serial` tells disks apart, and is the same as in `zfs_disk_info`.
+//! The metrics of the smart role. `serial` tells disks apart, and is the same as in
+//! `zfs_disk_info`.
 //!
-//! A disk that sleeps keeps the values of its last reading, except its temperature. One that cannot be read has none.
+//! A disk that sleeps keeps the values of its last reading, except its temperature. One that cannot
+//! be read has none.
 
 use gjallarhorn_metrics::families;
 
@@ -8,11 +10,12 @@ use super::parse::{Errors, Problem};
 use super::readings::State;
 
 families! {
-    /// A disk that the timer has found. `name` is what messages call it, `smartctl` the arguments by which smartctl finds it, and
-    /// `medium` is hdd, ssd or nvme. For a disk that tells no serial number, `serial` is its device.
+    /// A disk that the timer has found. `name` is what messages call it, `smartctl` the arguments
+    /// by which smartctl finds it, and `medium` is hdd, ssd or nvme. For a disk that tells no
+    /// serial number, `serial` is its device.
     pub INFO = gauge "smart_disk_info" None [serial, name, device, model, medium, smartctl];
-    /// What happened in the last run of the timer; one series for each disk. `idle`: not asked, because that could wake it or keep
-    /// it awake. `unsupported`: it has no SMART.
+    /// What happened in the last run of the timer; one series for each disk. `idle`: not asked,
+    /// because that could wake it or keep it awake. `unsupported`: it has no SMART.
     pub STATE = gauge "smart_disk_state" None [serial, state: State::WORDS];
     /// When the disk was last read; no sample if never.
     pub READ = gauge "smart_disk_read_timestamp_seconds" Seconds [serial];
@@ -22,10 +25,11 @@ families! {
     pub FAILING = gauge "smart_disk_failing" None [serial];
     /// 1 for each problem that the disk reports; no sample for the others.
     pub PROBLEM = gauge "smart_disk_problem" None [serial, problem: Problem::WORDS];
-    /// What the disk has counted in its life. `reallocated`, `pending` and `uncorrectable` are sectors; `read`, `media` and `cable`
-    /// (CRC) are errors. Some can go down.
+    /// What the disk has counted in its life. `reallocated`, `pending` and `uncorrectable` are
+    /// sectors; `read`, `media` and `cable` (CRC) are errors. Some can go down.
     pub ERRORS = gauge "smart_disk_errors" None [serial, kind: Errors::WORDS];
-    /// By how much `smart_disk_errors` has grown in the three days before the last reading. Kept over restarts.
+    /// By how much `smart_disk_errors` has grown in the three days before the last reading. Kept
+    /// over restarts.
     pub ERRORS_NEW = gauge "smart_disk_errors_new" None [serial, kind: Errors::WORDS];
     /// The temperature, if it was read in the last 35 minutes.
     pub TEMPERATURE = gauge "smart_disk_temperature_celsius" Celsius [serial];

@@ -18,7 +18,10 @@ pub(super) struct Growth {
 impl Growth {
     /// The first reading of a count.
     pub(super) fn new(count: u64) -> Growth {
-        Growth { count, earlier: Vec::new() }
+        Growth {
+            count,
+            earlier: Vec::new(),
+        }
     }
 
     /// Takes a reading at `now`, in seconds since 1970.
@@ -27,8 +30,11 @@ impl Growth {
             self.earlier.push((now, self.count));
         }
         // A clock that was set back must not make the window longer.
-        self.earlier.iter_mut().for_each(|(until, _)| *until = now.min(*until));
-        self.earlier.retain(|(until, value)| *value < count && now - until < WINDOW);
+        self.earlier
+            .iter_mut()
+            .for_each(|(until, _)| *until = now.min(*until));
+        self.earlier
+            .retain(|(until, value)| *value < count && now - until < WINDOW);
         self.count = count;
     }
 
@@ -44,6 +50,10 @@ impl Growth {
 
     /// By how much the count is above its lowest value within the window.
     pub(super) fn new_errors(&self) -> u64 {
-        self.earlier.iter().map(|(_, value)| self.count.saturating_sub(*value)).max().unwrap_or(0)
+        self.earlier
+            .iter()
+            .map(|(_, value)| self.count.saturating_sub(*value))
+            .max()
+            .unwrap_or(0)
     }
 }

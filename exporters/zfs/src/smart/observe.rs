@@ -18,9 +18,31 @@ pub(super) type Parsed = (Disk, Result<Option<Reading>, Failure>);
 pub(super) fn samples(disks: &[Parsed], now: u64) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     for (disk, reading) in disks {
-        let Disk { serial, name, device, model, arguments, .. } = disk;
-        let state = if reading.is_ok() { disk.state } else { State::Failed };
-        samples.push(&f::INFO, [serial, name, device, model, disk.medium.map_or("", Medium::word), arguments], true);
+        let Disk {
+            serial,
+            name,
+            device,
+            model,
+            arguments,
+            ..
+        } = disk;
+        let state = if reading.is_ok() {
+            disk.state
+        } else {
+            State::Failed
+        };
+        samples.push(
+            &f::INFO,
+            [
+                serial,
+                name,
+                device,
+                model,
+                disk.medium.map_or("", Medium::word),
+                arguments,
+            ],
+            true,
+        );
         samples.push(&f::STATE, [serial, state.word()], true);
         samples.push(&f::FIRST_SEEN, [serial], disk.first_seen);
         samples.push_some(&f::READ, [serial], disk.read);
@@ -33,17 +55,42 @@ pub(super) fn samples(disks: &[Parsed], now: u64) -> Snapshot {
 
 fn health(disk: &Disk, reading: &Reading, now: u64, samples: &mut SnapshotBuilder) {
     let (serial, is_fresh) = (disk.serial.as_str(), disk.is_fresh(now));
-    samples.push(&f::FAILING, [serial], reading.problems.iter().any(|problem| *problem != Problem::Temperature));
-    for problem in reading.problems.iter().filter(|problem| is_fresh || **problem != Problem::Temperature) {
+    samples.push(
+        &f::FAILING,
+        [serial],
+        reading
+            .problems
+            .iter()
+            .any(|problem| *problem != Problem::Temperature),
+    );
+    for problem in reading
+        .problems
+        .iter()
+        .filter(|problem| is_fresh || **problem != Problem::Temperature)
+    {
         samples.push(&f::PROBLEM, [serial, problem.word()], true);
     }
     for kind in Errors::ALL {
         let count = reading.errors.get(kind).copied();
-        let new = disk.new_errors(*kind).filter(|new| count.is_some() || *new > 0);
+        let new = disk
+            .new_errors(*kind)
+            .filter(|new| count.is_some() || *new > 0);
         samples.push_some(&f::ERRORS, [serial, kind.word()], count);
         samples.push_some(&f::ERRORS_NEW, [serial, kind.word()], new);
     }
-    samples.push_some(&f::TEMPERATURE, [serial], reading.temperature.filter(|_| is_fresh).map(i64::from));
-    samples.push_some(&f::WEAR, [serial], reading.wear.map(|percent| f64::from(percent) / 100.0));
-    samples.push_some(&f::POWER_ON, [serial], reading.hours.map(|hours| hours * 3600));
+    samples.push_some(
+        &f::TEMPERATURE,
+        [serial],
+        reading.temperature.filter(|_| is_fresh).map(i64::from),
+    );
+    samples.push_some(
+        &f::WEAR,
+        [serial],
+        reading.wear.map(|percent| f64::from(percent) / 100.0),
+    );
+    samples.push_some(
+        &f::POWER_ON,
+        [serial],
+        reading.hours.map(|hours| hours * 3600),
+    );
 }

@@ -1,4 +1,5 @@
-//! The file that the timer writes and the exporter reads. It is on the host, so that a new pod knows what the old one knew.
+//! The file that the timer writes and the exporter reads. It is on the host, so that a new pod
+//! knows what the old one knew.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -78,7 +79,8 @@ pub(super) struct Disk {
     pub(super) is_malformed: bool,
     pub(super) first_seen: u64,
     pub(super) last_seen: u64,
-    /// When smartctl last gave a reading or said that it has no SMART, and the kernel's counts of its reads and writes then.
+    /// When smartctl last gave a reading or said that it has no SMART, and the kernel's counts of
+    /// its reads and writes then.
     pub(super) answered: Option<(u64, Option<String>)>,
     /// The time of the last reading.
     pub(super) read: Option<u64>,
@@ -117,18 +119,29 @@ impl Readings {
         Readings::parse(&root.read(FILE, LIMIT)?)
     }
 
-    /// The same, if it is from a run that worked and that still says something about the host at `now`.
+    /// The same, if it is from a run that worked and that still says something about the host at
+    /// `now`.
     pub(super) fn current(root: &Root, now: u64) -> Result<Readings, Failure> {
         let readings = Readings::load(root)?;
-        let failure = |kind, why: String| Err(Failure::new(kind, "use", format!("/{FILE}")).because(why));
+        let failure =
+            |kind, why: String| Err(Failure::new(kind, "use", format!("/{FILE}")).because(why));
         let age = now.abs_diff(readings.written);
         let advice = "See `systemctl status gjallarhorn-smart.timer gjallarhorn-smart`";
         if age > MAX_AGE {
             let age = span(Duration::from_secs(age));
-            return failure(FailureKind::Timeout, format!("the timer has not written it for {age}. {advice}"));
+            return failure(
+                FailureKind::Timeout,
+                format!("the timer has not written it for {age}. {advice}"),
+            );
         }
-        if boot(root).zip(readings.boot.as_ref()).is_some_and(|(now, then)| now != *then) {
-            return failure(FailureKind::Timeout, format!("the timer has not written it since the boot. {advice}"));
+        if boot(root)
+            .zip(readings.boot.as_ref())
+            .is_some_and(|(now, then)| now != *then)
+        {
+            return failure(
+                FailureKind::Timeout,
+                format!("the timer has not written it since the boot. {advice}"),
+            );
         }
         match readings.error {
             Some(error) => failure(FailureKind::Refused, error),
@@ -139,7 +152,9 @@ impl Readings {
 
 /// The id of this boot.
 pub(super) fn boot(root: &Root) -> Option<String> {
-    root.text("proc/sys/kernel/random/boot_id", 64).ok().map(|id| id.trim().to_owned())
+    root.text("proc/sys/kernel/random/boot_id", 64)
+        .ok()
+        .map(|id| id.trim().to_owned())
 }
 
 impl Disk {
@@ -150,17 +165,26 @@ impl Disk {
     pub(super) fn reading(&self) -> Result<Option<Reading>, Failure> {
         let failure = |kind| Failure::new(kind, "read the SMART data of", &self.device);
         match self.state {
-            State::Failed if self.is_malformed => Err(failure(FailureKind::Malformed).because(self.why.clone())),
+            State::Failed if self.is_malformed => {
+                Err(failure(FailureKind::Malformed).because(self.why.clone()))
+            }
             State::Failed => Err(failure(FailureKind::Refused).because(self.why.clone())),
             State::Unsupported => Ok(None),
             State::Asleep | State::Idle if self.read.is_none() => Ok(None),
             State::Read | State::Asleep | State::Idle => {
                 let malformed = |unread: Unread| failure(FailureKind::Malformed).because(unread);
                 let mut reading = parse::answer(&self.output).reading.map_err(malformed)?;
-                reading.problems.extend(self.has_failed_test.then_some(Problem::SelfTest));
-                reading.problems.extend(self.has_failed_attribute.then_some(Problem::Health));
+                reading
+                    .problems
+                    .extend(self.has_failed_test.then_some(Problem::SelfTest));
+                reading
+                    .problems
+                    .extend(self.has_failed_attribute.then_some(Problem::Health));
                 // Sectors have not become readable because their log or table is missing.
-                let pending = self.errors.get(Errors::Pending.word()).map_or(0, Growth::count);
+                let pending = self
+                    .errors
+                    .get(Errors::Pending.word())
+                    .map_or(0, Growth::count);
                 if pending > 0 && (self.is_scsi || reading.errors.is_empty()) {
                     reading.errors.entry(Errors::Pending).or_insert(pending);
                 }
@@ -182,13 +206,20 @@ impl Disk {
     /// Takes a reading, which was parsed from `output`.
     pub(super) fn take(&mut self, reading: &Reading, output: String, now: u64) {
         for (kind, count) in &reading.errors {
-            self.errors.entry(kind.word().to_owned()).or_insert_with(|| Growth::new(*count)).update(*count, now);
+            self.errors
+                .entry(kind.word().to_owned())
+                .or_insert_with(|| Growth::new(*count))
+                .update(*count, now);
         }
         // A count that is missing in one reading has not gone down.
-        let missing = self.errors.iter_mut().filter(|(kind, _)| reading.errors.keys().all(|read| read.word() != *kind));
+        let missing = self
+            .errors
+            .iter_mut()
+            .filter(|(kind, _)| reading.errors.keys().all(|read| read.word() != *kind));
         missing.for_each(|(_, growth)| growth.keep(now));
         self.has_failed_test = reading.has_failed_test.unwrap_or(self.has_failed_test);
-        self.has_failed_attribute = parse::has_failed_attribute(&output).unwrap_or(self.has_failed_attribute);
+        self.has_failed_attribute =
+            parse::has_failed_attribute(&output).unwrap_or(self.has_failed_attribute);
         (self.state, self.read, self.output) = (State::Read, Some(now), output);
     }
 }

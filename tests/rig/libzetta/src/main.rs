@@ -1,4 +1,5 @@
-//! A second opinion on datasets and snapshots, from libzetta. It runs as root in the virtual machine of `tests/rig/zfs`.
+//! A second opinion on datasets and snapshots, from libzetta. It runs as root in the virtual
+//! machine of `tests/rig/zfs`.
 //!
 //!     libzetta-check make POOL                  creates file systems, zvols and snapshots
 //!     libzetta-check compare POOL EXPORTER      fails unless the exporter shows the same lists and properties as libzetta reads
@@ -10,7 +11,9 @@ use std::error::Error;
 use std::path::PathBuf;
 use std::process::Command;
 
-use libzetta::zfs::{CreateDatasetRequest, DatasetKind, DelegatingZfsEngine, Properties, ZfsEngine};
+use libzetta::zfs::{
+    CreateDatasetRequest, DatasetKind, DelegatingZfsEngine, Properties, ZfsEngine,
+};
 use libzetta::zpool::open3::StatusOptions;
 use libzetta::zpool::{ZpoolEngine, ZpoolOpen3};
 
@@ -28,31 +31,56 @@ fn main() -> Result<()> {
     match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["make", pool] => make(&zfs, pool)?,
         ["compare", pool, exporter] => {
-            compare("datasets", &datasets(&zfs, pool)?, &our_datasets(exporter, pool)?)?;
+            compare(
+                "datasets",
+                &datasets(&zfs, pool)?,
+                &our_datasets(exporter, pool)?,
+            )?;
             let (config, lines) = snapshots(&zfs, pool)?;
             compare("snapshots", &lines, &our_snapshots(exporter, &config)?)?;
         }
-        ["list", pool] => zfs.list(pool)?.iter().for_each(|(_, name)| println!("{}", name.display())),
+        ["list", pool] => zfs
+            .list(pool)?
+            .iter()
+            .for_each(|(_, name)| println!("{}", name.display())),
         ["pools"] => {
             let pools = ZpoolOpen3::default().status_all(StatusOptions::default())?;
             pools.iter().for_each(|pool| println!("{}", pool.name()));
         }
-        _ => return Err("usage: libzetta-check make POOL | compare POOL EXPORTER | list POOL | pools".into()),
+        _ => {
+            return Err(
+                "usage: libzetta-check make POOL | compare POOL EXPORTER | list POOL | pools"
+                    .into(),
+            );
+        }
     }
     Ok(())
 }
 
 fn make(zfs: &DelegatingZfsEngine, pool: &str) -> Result<()> {
-    let request = |path: &str, kind| CreateDatasetRequest::builder().name(format!("{pool}/{path}")).kind(kind).clone();
+    let request = |path: &str, kind| {
+        CreateDatasetRequest::builder()
+            .name(format!("{pool}/{path}"))
+            .kind(kind)
+            .clone()
+    };
     let file_system = |path| request(path, DatasetKind::Filesystem);
     for request in [
         file_system("plain"),
         file_system("plain/below"),
         file_system("plain/below/unmounted"),
         file_system("quota").quota(64 * MIB).clone(),
-        file_system("refquota").ref_quota(32 * MIB).ref_reservation(8 * MIB).clone(),
-        request("thin", DatasetKind::Volume).volume_size(16 * MIB).clone(),
-        request("thick", DatasetKind::Volume).volume_size(8 * MIB).ref_reservation(12 * MIB).clone(),
+        file_system("refquota")
+            .ref_quota(32 * MIB)
+            .ref_reservation(8 * MIB)
+            .clone(),
+        request("thin", DatasetKind::Volume)
+            .volume_size(16 * MIB)
+            .clone(),
+        request("thick", DatasetKind::Volume)
+            .volume_size(8 * MIB)
+            .ref_reservation(12 * MIB)
+            .clone(),
     ] {
         zfs.create(request.build()?)?;
     }
@@ -61,8 +89,14 @@ fn make(zfs: &DelegatingZfsEngine, pool: &str) -> Result<()> {
         run("zfs", &["mount", &format!("{pool}/{path}")])?;
         for number in 0..count {
             // Each snapshot keeps the file that the next one replaces.
-            std::fs::write(format!("/{pool}/{path}/file"), Vec::from_iter((0..50_000_u32).flat_map(u32::to_le_bytes)))?;
-            zfs.snapshot(&[PathBuf::from(format!("{pool}/{path}@made-{number}"))], None)?;
+            std::fs::write(
+                format!("/{pool}/{path}/file"),
+                Vec::from_iter((0..50_000_u32).flat_map(u32::to_le_bytes)),
+            )?;
+            zfs.snapshot(
+                &[PathBuf::from(format!("{pool}/{path}@made-{number}"))],
+                None,
+            )?;
         }
     }
     run("zpool", &["sync", pool]).map(drop)
@@ -82,7 +116,10 @@ fn datasets(zfs: &DelegatingZfsEngine, pool: &str) -> Result<Lines> {
                 ("used_by_dataset_bytes", Some(*$of.used_by_dataset())),
                 ("used_by_snapshots_bytes", Some(*$of.used_by_snapshots())),
                 ("used_by_children_bytes", Some(*$of.used_by_children())),
-                ("used_by_refreservation_bytes", set($of.ref_reservation()).and(Some(*$of.used_by_ref_reservation()))),
+                (
+                    "used_by_refreservation_bytes",
+                    set($of.ref_reservation()).and(Some(*$of.used_by_ref_reservation())),
+                ),
                 ("reservation_bytes", set($of.reservation())),
                 ("refreservation_bytes", set($of.ref_reservation())),
             ]
@@ -92,45 +129,81 @@ fn datasets(zfs: &DelegatingZfsEngine, pool: &str) -> Result<Lines> {
     for name in [zfs.list_filesystems(pool)?, zfs.list_volumes(pool)?].concat() {
         let values = match zfs.read_properties(&name)? {
             Properties::Filesystem(of) => {
-                let limits = [("quota_bytes", set(of.quota())), ("refquota_bytes", set(of.ref_quota()))];
-                [common!(of), limits.to_vec(), vec![("mounted", Some(u64::from(*of.mounted())))]].concat()
+                let limits = [
+                    ("quota_bytes", set(of.quota())),
+                    ("refquota_bytes", set(of.ref_quota())),
+                ];
+                [
+                    common!(of),
+                    limits.to_vec(),
+                    vec![("mounted", Some(u64::from(*of.mounted())))],
+                ]
+                .concat()
             }
-            Properties::Volume(of) => [common!(of), vec![("volume_size_bytes", Some(*of.volume_size()))]].concat(),
+            Properties::Volume(of) => [
+                common!(of),
+                vec![("volume_size_bytes", Some(*of.volume_size()))],
+            ]
+            .concat(),
             other => return Err(format!("not a dataset: {other:?}").into()),
         };
         let labels = format!("pool=\"{pool}\",dataset=\"{}\"", name.display());
-        lines.extend(
-            values.iter().filter_map(|(key, value)| Some(format!("zfs_dataset_{key}{{{labels}}} {}", (*value)?))),
-        );
+        lines.extend(values.iter().filter_map(|(key, value)| {
+            Some(format!("zfs_dataset_{key}{{{labels}}} {}", (*value)?))
+        }));
     }
     Ok(lines)
 }
 
 fn our_datasets(exporter: &str, pool: &str) -> Result<Lines> {
-    let page = run(exporter, &["once", "--role", "zfs", "--state-dir", "/run/libzetta-check"])?;
+    let page = run(
+        exporter,
+        &[
+            "once",
+            "--role",
+            "zfs",
+            "--state-dir",
+            "/run/libzetta-check",
+        ],
+    )?;
     let is_compared = |line: &&str| {
         line.starts_with("zfs_dataset_")
             && line.contains(&format!("{{pool=\"{pool}\","))
             && !CALCULATED.iter().any(|family| line.starts_with(family))
     };
-    Ok(page.lines().filter(is_compared).map(str::to_owned).collect())
+    Ok(page
+        .lines()
+        .filter(is_compared)
+        .map(str::to_owned)
+        .collect())
 }
 
-/// A configuration with a backup target for each dataset that has snapshots, and the samples of their number and the newest.
+/// A configuration with a backup target for each dataset that has snapshots, and the samples of
+/// their number and the newest.
 fn snapshots(zfs: &DelegatingZfsEngine, pool: &str) -> Result<(String, Lines)> {
     let mut created = std::collections::BTreeMap::<String, Vec<i64>>::new();
     for name in zfs.list_snapshots(pool)? {
-        let Properties::Snapshot(of) = zfs.read_properties(&name)? else { return Err("not a snapshot".into()) };
+        let Properties::Snapshot(of) = zfs.read_properties(&name)? else {
+            return Err("not a snapshot".into());
+        };
         let name = name.display().to_string();
-        created.entry(name.split('@').next().unwrap_or_default().to_owned()).or_default().push(*of.creation());
+        created
+            .entry(name.split('@').next().unwrap_or_default().to_owned())
+            .or_default()
+            .push(*of.creation());
     }
     let (mut config, mut lines) = ("backup:\n  targets:\n".to_owned(), Lines::new());
     for (dataset, times) in created {
         let target = dataset.replace('/', "-");
-        config += &format!("    {target}: {{zfs: {{dataset: {dataset}, series: 'made-*'}}, every: 24h}}\n");
+        config += &format!(
+            "    {target}: {{zfs: {{dataset: {dataset}, series: 'made-*'}}, every: 24h}}\n"
+        );
         let labels = format!("{{target=\"{target}\",item=\"\"}}");
         lines.insert(format!("backup_snapshots{labels} {}", times.len()));
-        lines.insert(format!("backup_last_success_timestamp_seconds{labels} {}", times.iter().max().unwrap_or(&0)));
+        lines.insert(format!(
+            "backup_last_success_timestamp_seconds{labels} {}",
+            times.iter().max().unwrap_or(&0)
+        ));
     }
     Ok((config, lines))
 }
@@ -138,14 +211,35 @@ fn snapshots(zfs: &DelegatingZfsEngine, pool: &str) -> Result<(String, Lines)> {
 fn our_snapshots(exporter: &str, config: &str) -> Result<Lines> {
     let file = "/run/libzetta-check.yaml";
     std::fs::write(file, config)?;
-    let page = run(exporter, &["once", "--role", "backup", "--config", file, "--state-dir", "/run/libzetta-check"])?;
-    let families = ["backup_snapshots{", "backup_last_success_timestamp_seconds{"];
-    Ok(page.lines().filter(|line| families.iter().any(|name| line.starts_with(name))).map(str::to_owned).collect())
+    let page = run(
+        exporter,
+        &[
+            "once",
+            "--role",
+            "backup",
+            "--config",
+            file,
+            "--state-dir",
+            "/run/libzetta-check",
+        ],
+    )?;
+    let families = [
+        "backup_snapshots{",
+        "backup_last_success_timestamp_seconds{",
+    ];
+    Ok(page
+        .lines()
+        .filter(|line| families.iter().any(|name| line.starts_with(name)))
+        .map(str::to_owned)
+        .collect())
 }
 
 fn compare(what: &str, theirs: &Lines, ours: &Lines) -> Result<()> {
-    theirs.difference(ours).for_each(|line| eprintln!("only libzetta:     {line}"));
-    ours.difference(theirs).for_each(|line| eprintln!("only the exporter: {line}"));
+    theirs
+        .difference(ours)
+        .for_each(|line| eprintln!("only libzetta:     {line}"));
+    ours.difference(theirs)
+        .for_each(|line| eprintln!("only the exporter: {line}"));
     if theirs != ours {
         return Err(format!("the {what} differ").into());
     }
@@ -156,7 +250,11 @@ fn compare(what: &str, theirs: &Lines, ours: &Lines) -> Result<()> {
 fn run(program: &str, arguments: &[&str]) -> Result<String> {
     let output = Command::new(program).args(arguments).output()?;
     if !output.status.success() {
-        return Err(format!("{program} {arguments:?}: {}", String::from_utf8_lossy(&output.stderr)).into());
+        return Err(format!(
+            "{program} {arguments:?}: {}",
+            String::from_utf8_lossy(&output.stderr)
+        )
+        .into());
     }
     Ok(String::from_utf8(output.stdout)?)
 }

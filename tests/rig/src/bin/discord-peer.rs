@@ -1,5 +1,5 @@
-//! The Discord peer by itself, for scripts: prints the webhook's address, then one line of JSON for each new state of a
-//! message. Ends with its standard input.
+//! The Discord peer by itself, for scripts: prints the webhook's address, then one line of JSON for
+//! each new state of a message. Ends with its standard input.
 //!
 //! `discord-peer [PORT]`
 
@@ -15,7 +15,10 @@ use serde_json::json;
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 fn main() -> Result<()> {
-    let port = std::env::args().nth(1).map_or(Ok(0), |port| port.parse()).context("read the port")?;
+    let port = std::env::args()
+        .nth(1)
+        .map_or(Ok(0), |port| port.parse())
+        .context("read the port")?;
     let peer = Peer::start_on(port, Limits::documented())?;
     let mut out = std::io::stdout();
     writeln!(out, "{}", peer.url())?;
@@ -29,7 +32,11 @@ fn main() -> Result<()> {
         for message in peer.messages() {
             let seen = shown.entry(message.id.clone()).or_insert(0);
             for (number, version) in message.versions.iter().enumerate().skip(*seen) {
-                writeln!(out, "{}", json!({ "message": message.id, "edit": number, "body": version.body }))?;
+                writeln!(
+                    out,
+                    "{}",
+                    json!({ "message": message.id, "edit": number, "body": version.body })
+                )?;
             }
             *seen = message.versions.len();
         }

@@ -1,12 +1,13 @@
-//! Starts a real dqlite cluster for scripts and experiments. It prints one line of JSON (process ids, roots, and the
-//! command that asks every node for its status). Then it reads commands from standard input, one per line, and ends
-//! with it.
+//! Starts a real dqlite cluster for scripts and experiments. It prints one line of JSON (process
+//! ids, roots, and the command that asks every node for its status). Then it reads commands from
+//! standard input, one per line, and ends with it.
 //!
 //! `dqlite-cluster SIZE`
 //!
-//! Commands: `start N`, `stop N`, `kill N`, `freeze N`, `thaw N`, `isolate N`, `heal N`, `fill N`, `empty N`, `rest`
-//! (stop the constant writes), `burst` (write 24 MiB), `commits` (whether a row is committed within 15 s), `answers`.
-//! The response to each is a line: `done` and the result, or `failed` and the reason.
+//! Commands: `start N`, `stop N`, `kill N`, `freeze N`, `thaw N`, `isolate N`, `heal N`, `fill N`,
+//! `empty N`, `rest` (stop the constant writes), `burst` (write 24 MiB), `commits` (whether a row
+//! is committed within 15 s), `answers`. The response to each is a line: `done` and the result, or
+//! `failed` and the reason.
 
 use std::io::{BufRead, Write};
 use std::time::Duration;
@@ -18,11 +19,18 @@ use serde_json::json;
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
 
 fn main() -> Result<()> {
-    let size = std::env::args().nth(1).map_or(Ok(3), |size| size.parse()).context("read the size")?;
+    let size = std::env::args()
+        .nth(1)
+        .map_or(Ok(3), |size| size.parse())
+        .context("read the size")?;
     let mut cluster = Cluster::start(size)?;
     let mut out = std::io::stdout();
     let hosts: Vec<_> = cluster.nodes().iter().map(host).collect();
-    writeln!(out, "{}", json!({ "hosts": hosts, "hub": cluster.network_pid(), "question": cluster.status_command() }))?;
+    writeln!(
+        out,
+        "{}",
+        json!({ "hosts": hosts, "hub": cluster.network_pid(), "question": cluster.status_command() })
+    )?;
     for line in std::io::stdin().lock().lines() {
         match run(&mut cluster, &line?) {
             Ok(result) => writeln!(out, "done {result}")?,
@@ -41,7 +49,9 @@ fn host(node: &Node) -> serde_json::Value {
 
 fn run(cluster: &mut Cluster, line: &str) -> Result<String> {
     let (command, number) = line.trim().split_once(' ').unwrap_or((line.trim(), "0"));
-    let number = number.parse().with_context(|| format!("not a number: {number}"))?;
+    let number = number
+        .parse()
+        .with_context(|| format!("not a number: {number}"))?;
     match command {
         "start" => cluster.node(number)?.start()?,
         "stop" => cluster.node(number)?.stop()?,

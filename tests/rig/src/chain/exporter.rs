@@ -26,7 +26,9 @@ impl Machine {
     /// # Errors
     /// When there is no such recording.
     pub fn new(state: &str) -> Result<Self> {
-        let machine = Self { folder: temporary()? };
+        let machine = Self {
+            folder: temporary()?,
+        };
         machine.swap(state)?;
         Ok(machine)
     }
@@ -37,7 +39,11 @@ impl Machine {
     /// When there is no such recording.
     pub fn swap(&self, state: &str) -> Result<()> {
         let recording = checkout().join("common/zfs/fixtures").join(state);
-        ensure!(recording.join("SOURCE").is_file(), "no recording at {}", recording.display());
+        ensure!(
+            recording.join("SOURCE").is_file(),
+            "no recording at {}",
+            recording.display()
+        );
         let fresh = self.folder.path().join("fresh");
         symlink(&recording, &fresh).context("lead to the recording")?;
         std::fs::rename(&fresh, self.root()).context("swap the recording in")
@@ -78,7 +84,13 @@ impl Exporter {
     /// As [`Exporter::start`].
     pub fn configured(root: &Path, text: &str) -> Result<Self> {
         let port = free_port()?;
-        Self::run(Program::new("exporter", program("gjallarhorn-exporter")?), root, text, port, None)
+        Self::run(
+            Program::new("exporter", program("gjallarhorn-exporter")?),
+            root,
+            text,
+            port,
+            None,
+        )
     }
 
     /// The same in the namespaces of a host.
@@ -88,20 +100,48 @@ impl Exporter {
     pub fn on_host(host: &Namespaces, root: &Path, text: &str) -> Result<Self> {
         let port = free_port()?;
         let program = host.program("exporter", program("gjallarhorn-exporter")?);
-        Self::run(program, root, text, port, Some(PortForward::start(host, port)?))
+        Self::run(
+            program,
+            root,
+            text,
+            port,
+            Some(PortForward::start(host, port)?),
+        )
     }
 
     /// Starts it on `port`, which the test reaches through `port_forward` if there is one.
-    fn run(program: Program, root: &Path, text: &str, port: u16, port_forward: Option<PortForward>) -> Result<Self> {
+    fn run(
+        program: Program,
+        root: &Path,
+        text: &str,
+        port: u16,
+        port_forward: Option<PortForward>,
+    ) -> Result<Self> {
         let folder = temporary()?;
         let config = folder.path().join("exporter.yml");
         std::fs::write(&config, text)?;
-        let program = program.arg("serve").arg("--config").arg(&config).arg("--root").arg(root);
+        let program = program
+            .arg("serve")
+            .arg("--config")
+            .arg(&config)
+            .arg("--root")
+            .arg(root);
         let program = program.arg("--state-dir").arg(folder.path());
-        let mut running = program.args(["--web.listen-address", &format!("127.0.0.1:{port}")]).start()?;
+        let mut running = program
+            .args(["--web.listen-address", &format!("127.0.0.1:{port}")])
+            .start()?;
         let port = port_forward.as_ref().map_or(port, PortForward::port);
-        running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, DEFAULT_TIMEOUT)?;
-        Ok(Self { port, running, _port_forward: port_forward, _folder: folder })
+        running.wait_for_http(
+            &format!("http://127.0.0.1:{port}/-/ready"),
+            200,
+            DEFAULT_TIMEOUT,
+        )?;
+        Ok(Self {
+            port,
+            running,
+            _port_forward: port_forward,
+            _folder: folder,
+        })
     }
 
     /// What it serves now.
@@ -124,7 +164,11 @@ impl Exporter {
     /// When it has not ended within `timeout`.
     pub fn terminate(&mut self, timeout: Duration) -> Result<()> {
         let status = self.running.terminate(timeout)?;
-        ensure!(status.success(), "the exporter ended with {status}:\n{}", self.running.log());
+        ensure!(
+            status.success(),
+            "the exporter ended with {status}:\n{}",
+            self.running.log()
+        );
         Ok(())
     }
 }

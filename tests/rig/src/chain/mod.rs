@@ -1,7 +1,8 @@
-//! The way of an alert, from real programs: exporter → Prometheus → Alertmanager → router → Discord peer and postfix.
+//! The way of an alert, from real programs: exporter → Prometheus → Alertmanager → router → Discord
+//! peer and postfix.
 //!
-//! Each part can be started by itself; [`World`] starts everything after the exporter. Rules, routes and receivers are
-//! the ones that ship, with their timings cut short.
+//! Each part can be started by itself; [`World`] starts everything after the exporter. Rules,
+//! routes and receivers are the ones that ship, with their timings cut short.
 
 mod clock;
 mod disk;
@@ -23,7 +24,8 @@ use crate::discord::{Limits, Message, Peer};
 use crate::place::free_port;
 use crate::smtp::{Mail, Postfix};
 
-/// From a state of the machine to the phone: scrape, rule, group wait, journal, limiter, on a busy machine.
+/// From a state of the machine to the phone: scrape, rule, group wait, journal, limiter, on a busy
+/// machine.
 const TOLD: Duration = Duration::from_secs(180);
 
 /// How long postfix turns a first try away.
@@ -61,13 +63,27 @@ impl World {
         let discord = Peer::start(Limits::documented())?;
         let mail = Postfix::start(GREY)?;
         let port = free_port()?;
-        let further = format!("external_url: http://router.lan\nalertmanagers: ['http://127.0.0.1:{port}']\n");
-        let wiring = Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&discord).to_mail(&mail);
+        let further = format!(
+            "external_url: http://router.lan\nalertmanagers: ['http://127.0.0.1:{port}']\n"
+        );
+        let wiring = Wiring {
+            settle: "0s",
+            further,
+            ..Wiring::default()
+        }
+        .to_discord(&discord)
+        .to_mail(&mail);
         let mut router = Router::prepare(&wiring)?;
         router.start()?;
         let alertmanager = Alertmanager::start_at(port, &router)?;
         let prometheus = Prometheus::start(exporters, pace, Some((&router, &alertmanager)))?;
-        Ok(Self { discord, mail, router, alertmanager, prometheus })
+        Ok(Self {
+            discord,
+            mail,
+            router,
+            alertmanager,
+            prometheus,
+        })
     }
 
     /// Waits for a message on the phone.
@@ -75,7 +91,9 @@ impl World {
     /// # Errors
     /// When it does not come; what came instead and the router's log are in the error.
     pub fn phone(&self, what: &str, wanted: impl Fn(&Message) -> bool) -> Result<Message> {
-        self.discord.wait_for_message(what, TOLD, wanted).map_err(|error| self.explained(error))
+        self.discord
+            .wait_for_message(what, TOLD, wanted)
+            .map_err(|error| self.explained(error))
     }
 
     /// Waits for a mail.
@@ -83,10 +101,14 @@ impl World {
     /// # Errors
     /// When it does not come; what came instead and the router's log are in the error.
     pub fn letter(&self, what: &str, wanted: impl Fn(&Mail) -> bool) -> Result<Mail> {
-        self.mail.wait_for_mail(what, TOLD, wanted).map_err(|error| self.explained(error))
+        self.mail
+            .wait_for_mail(what, TOLD, wanted)
+            .map_err(|error| self.explained(error))
     }
 
     fn explained(&self, error: anyhow::Error) -> anyhow::Error {
-        error.context(self.prometheus.scrapes()).context(self.router.log())
+        error
+            .context(self.prometheus.scrapes())
+            .context(self.router.log())
     }
 }

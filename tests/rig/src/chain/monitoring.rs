@@ -1,6 +1,10 @@
-//! Prometheus and Alertmanager as the distribution built them, with our rules, routes and inhibitions.
+//! Prometheus and Alertmanager as the distribution built them, with our rules, routes and
+//! inhibitions.
 
-#![expect(clippy::disallowed_methods, reason = "the configuration that ships is read and its timings cut short")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the configuration that ships is read and its timings cut short"
+)]
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -41,7 +45,8 @@ impl Alertmanager {
     /// # Errors
     /// As [`Alertmanager::start`].
     pub fn start_at(port: u16, router: &Router) -> Result<Self> {
-        let shipped = std::fs::read_to_string(checkout().join("deploy/alertmanager/alertmanager.yml"))?;
+        let shipped =
+            std::fs::read_to_string(checkout().join("deploy/alertmanager/alertmanager.yml"))?;
         Self::run(port, &adapted(&shipped, router)?)
     }
 
@@ -58,11 +63,20 @@ impl Alertmanager {
         let config = folder.path().join("alertmanager.yml");
         std::fs::write(&config, text)?;
         let program = peer("alertmanager").arg(format!("--config.file={}", config.display()));
-        let program = program.arg(format!("--storage.path={}", folder.path().join("data").display()));
-        let program = program.arg(format!("--web.listen-address=127.0.0.1:{port}")).arg("--cluster.listen-address=");
+        let program = program.arg(format!(
+            "--storage.path={}",
+            folder.path().join("data").display()
+        ));
+        let program = program
+            .arg(format!("--web.listen-address=127.0.0.1:{port}"))
+            .arg("--cluster.listen-address=");
         let mut running = program.start()?;
         running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, UNPACK)?;
-        Ok(Self { port, running, _folder: folder })
+        Ok(Self {
+            port,
+            running,
+            _folder: folder,
+        })
     }
 
     /// The id of its process.
@@ -90,7 +104,11 @@ fn adapted(shipped: &str, router: &Router) -> Result<String> {
     ];
     let mut text = shipped.to_owned();
     for (from, to) in changes {
-        ensure!(text.contains(from), "the shipped alertmanager.yml has no `{}` any more", from.trim());
+        ensure!(
+            text.contains(from),
+            "the shipped alertmanager.yml has no `{}` any more",
+            from.trim()
+        );
         text = text.replace(from, to);
     }
     Ok(text)
@@ -117,8 +135,9 @@ impl Pace {
         }
     }
 
-    /// The seconds between two scrapes, and between two evaluations of the rules. A scrape fails if it takes longer than its
-    /// interval, and an emulated machine needs seconds for a page. So the intervals are short only if the rules need that.
+    /// The seconds between two scrapes, and between two evaluations of the rules. A scrape fails if
+    /// it takes longer than its interval, and an emulated machine needs seconds for a page. So the
+    /// intervals are short only if the rules need that.
     fn intervals(self) -> (u64, u64) {
         match self {
             Pace::Shipped => (6, 3),
@@ -137,11 +156,16 @@ pub struct Prometheus {
 }
 
 impl Prometheus {
-    /// Starts it; each of `exporters` is a port on loopback and the host it is shown as. Alerts go to `chain`, if there is one.
+    /// Starts it; each of `exporters` is a port on loopback and the host it is shown as. Alerts go
+    /// to `chain`, if there is one.
     ///
     /// # Errors
     /// When the program does not get ready.
-    pub fn start(exporters: &[(u16, String)], pace: Pace, chain: Option<(&Router, &Alertmanager)>) -> Result<Self> {
+    pub fn start(
+        exporters: &[(u16, String)],
+        pace: Pace,
+        chain: Option<(&Router, &Alertmanager)>,
+    ) -> Result<Self> {
         let folder = temporary()?;
         let text = configuration(exporters, pace, &rules(pace, folder.path())?, chain);
         Self::run(folder, &text)
@@ -155,7 +179,8 @@ impl Prometheus {
         Self::run(temporary()?, text)
     }
 
-    /// Starts it with nothing to scrape, and with these samples: lines of OpenMetrics with their times in seconds.
+    /// Starts it with nothing to scrape, and with these samples: lines of OpenMetrics with their
+    /// times in seconds.
     ///
     /// # Errors
     /// When promtool refuses the samples, or the program does not get ready.
@@ -163,8 +188,16 @@ impl Prometheus {
         let folder = temporary()?;
         let file = folder.path().join("samples");
         std::fs::write(&file, format!("{samples}# EOF\n"))?;
-        let program = peer("promtool").args(["tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=500h"]);
-        program.arg(file).arg(folder.path().join("data")).run(UNPACK)?;
+        let program = peer("promtool").args([
+            "tsdb",
+            "create-blocks-from",
+            "openmetrics",
+            "--max-block-duration=500h",
+        ]);
+        program
+            .arg(file)
+            .arg(folder.path().join("data"))
+            .run(UNPACK)?;
         Self::run(folder, "{}")
     }
 
@@ -173,10 +206,19 @@ impl Prometheus {
         std::fs::write(&config, text)?;
         let port = free_port()?;
         let program = peer("prometheus").arg(format!("--config.file={}", config.display()));
-        let program = program.arg(format!("--storage.tsdb.path={}", folder.path().join("data").display()));
-        let mut running = program.arg(format!("--web.listen-address=127.0.0.1:{port}")).start()?;
+        let program = program.arg(format!(
+            "--storage.tsdb.path={}",
+            folder.path().join("data").display()
+        ));
+        let mut running = program
+            .arg(format!("--web.listen-address=127.0.0.1:{port}"))
+            .start()?;
         running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, UNPACK)?;
-        Ok(Self { port, running, folder })
+        Ok(Self {
+            port,
+            running,
+            folder,
+        })
     }
 
     /// Adds entries of `scrape_configs`, indented by two spaces, and reloads the configuration.
@@ -184,19 +226,30 @@ impl Prometheus {
     /// # Errors
     /// When the program has ended.
     pub fn add_jobs(&self, jobs: &str) -> Result<()> {
-        let (config, key) = (self.folder.path().join("prometheus.yml"), "scrape_configs:\n");
-        std::fs::write(&config, std::fs::read_to_string(&config)?.replace(key, &format!("{key}{jobs}")))?;
+        let (config, key) = (
+            self.folder.path().join("prometheus.yml"),
+            "scrape_configs:\n",
+        );
+        std::fs::write(
+            &config,
+            std::fs::read_to_string(&config)?.replace(key, &format!("{key}{jobs}")),
+        )?;
         self.running.signal(Signal::SIGHUP)
     }
 
-    /// The names of the alerts whose fault it sees, whether they fire already or not, without the Watchdog.
+    /// The names of the alerts whose fault it sees, whether they fire already or not, without the
+    /// Watchdog.
     ///
     /// # Errors
     /// When it does not answer.
     pub fn faults(&self) -> Result<Vec<String>> {
-        let series = self.query("gjallarhorn:alert:state{alert_state=\"fault\",alertname!=\"Watchdog\"}")?;
+        let series =
+            self.query("gjallarhorn:alert:state{alert_state=\"fault\",alertname!=\"Watchdog\"}")?;
         let series = series.as_array().into_iter().flatten();
-        Ok(series.filter_map(|one| one["metric"]["alertname"].as_str()).map(str::to_owned).collect())
+        Ok(series
+            .filter_map(|one| one["metric"]["alertname"].as_str())
+            .map(str::to_owned)
+            .collect())
     }
 
     /// The value of the first series that a query finds now.
@@ -204,13 +257,18 @@ impl Prometheus {
     /// # Errors
     /// When it does not answer or the answer is none.
     pub fn value(&self, query: &str) -> Result<Option<f64>> {
-        Ok(self.query(query)?[0]["value"][1].as_str().and_then(|value| value.parse().ok()))
+        Ok(self.query(query)?[0]["value"][1]
+            .as_str()
+            .and_then(|value| value.parse().ok()))
     }
 
     /// How the scrapes went. An alert whose scrapes fail has no numbers in its text.
     pub(super) fn scrapes(&self) -> String {
-        let [succeeded, longest] = ["min(avg_over_time(up[1h]))", "max(max_over_time(scrape_duration_seconds[1h]))"]
-            .map(|query| self.value(query).ok().flatten().unwrap_or(f64::NAN));
+        let [succeeded, longest] = [
+            "min(avg_over_time(up[1h]))",
+            "max(max_over_time(scrape_duration_seconds[1h]))",
+        ]
+        .map(|query| self.value(query).ok().flatten().unwrap_or(f64::NAN));
         format!(
             "{:.0} % of the scrapes of the worst target succeeded, and the longest took {longest:.1} s",
             100.0 * succeeded
@@ -218,9 +276,17 @@ impl Prometheus {
     }
 
     fn query(&self, query: &str) -> Result<serde_json::Value> {
-        let reply = http::get(&format!("http://127.0.0.1:{}/api/v1/query?query={}", self.port, escaped(query)))?;
-        let answer: serde_json::Value = serde_json::from_slice(&reply.body).context("read the answer of Prometheus")?;
-        ensure!(answer["status"] == "success", "Prometheus did not like {query}: {answer}");
+        let reply = http::get(&format!(
+            "http://127.0.0.1:{}/api/v1/query?query={}",
+            self.port,
+            escaped(query)
+        ))?;
+        let answer: serde_json::Value =
+            serde_json::from_slice(&reply.body).context("read the answer of Prometheus")?;
+        ensure!(
+            answer["status"] == "success",
+            "Prometheus did not like {query}: {answer}"
+        );
         Ok(answer["data"]["result"].clone())
     }
 
@@ -234,13 +300,26 @@ impl Prometheus {
 /// A query as part of an address.
 fn escaped(query: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
-    query.bytes().map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }).collect()
+    query
+        .bytes()
+        .map(|byte| {
+            if plain(byte) {
+                char::from(byte).to_string()
+            } else {
+                format!("%{byte:02X}")
+            }
+        })
+        .collect()
 }
 
-/// Has the exporter write its rules into `folder`. Returns the patterns of the essential ones and of those for other exporters.
+/// Has the exporter write its rules into `folder`. Returns the patterns of the essential ones and
+/// of those for other exporters.
 fn rules(pace: Pace, folder: &Path) -> Result<Vec<PathBuf>> {
     let sets = ["rules", "rules/house"].map(|set| folder.join(set));
-    Program::new("exporter", program("gjallarhorn-exporter")?).arg("rules").arg(&sets[0]).run(DEFAULT_TIMEOUT)?;
+    Program::new("exporter", program("gjallarhorn-exporter")?)
+        .arg("rules")
+        .arg(&sets[0])
+        .run(DEFAULT_TIMEOUT)?;
     for set in &sets {
         for entry in std::fs::read_dir(set)? {
             let path = entry?.path();
@@ -250,7 +329,10 @@ fn rules(pace: Pace, folder: &Path) -> Result<Vec<PathBuf>> {
                 _ => path.is_file(),
             };
             if is_meant {
-                let text: String = std::fs::read_to_string(&path)?.lines().map(|line| hastened(line, pace)).collect();
+                let text: String = std::fs::read_to_string(&path)?
+                    .lines()
+                    .map(|line| hastened(line, pace))
+                    .collect();
                 std::fs::write(path, text)?;
             }
         }
@@ -261,12 +343,20 @@ fn rules(pace: Pace, folder: &Path) -> Result<Vec<PathBuf>> {
 /// What counts events, so that an alert about them is over when its window is.
 const COUNTS: [&str; 3] = ["increase(", "rate(", "resets("];
 /// The windows of these functions, and their short form.
-const WINDOWS: [(&str, &str); 5] =
-    [("[5m]", "[1m]"), ("[15m]", "[1m]"), ("[1h]", "[1m]"), ("[1d]", "[1m]"), ("[1h:1m]", "[1m:1s]")];
+const WINDOWS: [(&str, &str); 5] = [
+    ("[5m]", "[1m]"),
+    ("[15m]", "[1m]"),
+    ("[1h]", "[1m]"),
+    ("[1d]", "[1m]"),
+    ("[1h:1m]", "[1m:1s]"),
+];
 
-/// The limit of ZfsScrubOverdue, and one that no test reaches. The recorded pools get older every day, and only the alert's hour of
-/// waiting keeps it out of a test.
-const SCRUB_AGE: (&str, &str) = ("last_scrub))/86400) >= 35 ", "last_scrub))/86400) >= 35000 ");
+/// The limit of ZfsScrubOverdue, and one that no test reaches. The recorded pools get older every
+/// day, and only the alert's hour of waiting keeps it out of a test.
+const SCRUB_AGE: (&str, &str) = (
+    "last_scrub))/86400) >= 35 ",
+    "last_scrub))/86400) >= 35000 ",
+);
 
 /// A line of a rule file whose waiting is cut short.
 fn hastened(line: &str, pace: Pace) -> String {
@@ -275,7 +365,8 @@ fn hastened(line: &str, pace: Pace) -> String {
         let (series, operator) = (&words[at - 2], words[at - 1].as_str());
         let rest = words[at].trim_start_matches(char::is_alphanumeric);
         let is_recorded = series.contains("gjallarhorn:");
-        let is_of_alert = is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
+        let is_of_alert =
+            is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
         let ends_clause = match words.get(at + 1) {
             Some(next) => {
                 rest.is_empty()
@@ -298,7 +389,9 @@ fn hastened(line: &str, pace: Pace) -> String {
     }
     let mut line = words.join(" ").replace(SCRUB_AGE.0, SCRUB_AGE.1);
     if COUNTS.iter().any(|function| line.contains(function)) {
-        line = WINDOWS.iter().fold(line, |line, (window, short)| line.replace(window, short));
+        line = WINDOWS
+            .iter()
+            .fold(line, |line, (window, short)| line.replace(window, short));
     }
     line + "\n"
 }
@@ -319,7 +412,9 @@ scrape_configs:
 "
     );
     for (port, host) in exporters {
-        text.push_str(&format!("      - {{targets: [\"127.0.0.1:{port}\"], labels: {{instance: {host}}}}}\n"));
+        text.push_str(&format!(
+            "      - {{targets: [\"127.0.0.1:{port}\"], labels: {{instance: {host}}}}}\n"
+        ));
     }
     if let Some((router, alertmanager)) = chain {
         text.push_str(&format!(
@@ -334,7 +429,8 @@ alerting:
     text
 }
 
-/// A program of Prometheus, as Debian built it: `prometheus`, `alertmanager`, `node_exporter`, `promtool` or `amtool`.
+/// A program of Prometheus, as Debian built it: `prometheus`, `alertmanager`, `node_exporter`,
+/// `promtool` or `amtool`.
 #[must_use]
 pub fn peer(name: &str) -> Program {
     let script: &Path = &checkout().join("tests/rig/peers/peer.sh");
@@ -347,12 +443,22 @@ mod tests {
 
     #[test]
     fn only_waiting_is_cut_short_and_its_order_stays() {
-        let wait = |seconds: u64| format!("  and gjallarhorn:alert:lasted{{alertname=\"A\"}} >= {seconds}\n");
+        let wait = |seconds: u64| {
+            format!("  and gjallarhorn:alert:lasted{{alertname=\"A\"}} >= {seconds}\n")
+        };
         let short = |pace| [0, 180, 21_600].map(|seconds| hastened(wait(seconds).trim_end(), pace));
         assert_eq!(short(Pace::InOrder), [0, 9, 30].map(wait));
         assert_eq!(short(Pace::Hasty("")), [0, 5, 5].map(wait));
-        let others = ["increase(b[1d]) > 10", "b offset 15m", "max_over_time(b[1d]) >= 3"];
-        let expected = ["increase(b[1m]) > 10\n", "b offset 10s\n", "max_over_time(b[1d]) >= 3\n"];
+        let others = [
+            "increase(b[1d]) > 10",
+            "b offset 15m",
+            "max_over_time(b[1d]) >= 3",
+        ];
+        let expected = [
+            "increase(b[1m]) > 10\n",
+            "b offset 10s\n",
+            "max_over_time(b[1d]) >= 3\n",
+        ];
         assert_eq!(others.map(|line| hastened(line, Pace::InOrder)), expected);
     }
 

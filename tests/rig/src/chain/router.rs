@@ -1,4 +1,5 @@
-//! The router with its configuration, state and secrets in a folder, to be started, killed and started again.
+//! The router with its configuration, state and secrets in a folder, to be started, killed and
+//! started again.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -29,10 +30,11 @@ pub struct Wiring {
     pub settle: &'static str,
     /// Where the state stands instead of in the router's own folder.
     pub state: Option<PathBuf>,
-    /// Mount options of a small file system of its own for the state (`size=4m`), to be filled or changed by a test.
+    /// Mount options of a small file system of its own for the state (`size=4m`), to be filled or
+    /// changed by a test.
     pub own_disk: Option<&'static str>,
-    /// What the router's wall clock shows: an offset such as `-30d`, or `@1970-01-02 00:00:00`. [`Router::set_clock`]
-    /// changes it.
+    /// What the router's wall clock shows: an offset such as `-30d`, or `@1970-01-02 00:00:00`.
+    /// [`Router::set_clock`] changes it.
     pub clock: Option<&'static str>,
     /// Lines added to the configuration.
     pub further: String,
@@ -90,14 +92,33 @@ impl Router {
     pub fn prepare(wiring: &Wiring) -> Result<Self> {
         let folder = temporary()?;
         let port = free_port()?;
-        let state = wiring.state.clone().unwrap_or_else(|| folder.path().join("state"));
+        let state = wiring
+            .state
+            .clone()
+            .unwrap_or_else(|| folder.path().join("state"));
         std::fs::create_dir_all(&state)?;
         secret(&folder.path().join("token"), TOKEN)?;
         let config = configuration(wiring, folder.path(), &state, port)?;
         std::fs::write(folder.path().join("router.yml"), config)?;
-        let disk = wiring.own_disk.map(|options| Disk::mount(&state, options)).transpose()?;
-        let clock = wiring.clock.map(|time| Clock::new(folder.path(), time)).transpose()?;
-        Ok(Self { port, release: None, zone: None, folder, state, disk, clock, running: None, earlier: String::new() })
+        let disk = wiring
+            .own_disk
+            .map(|options| Disk::mount(&state, options))
+            .transpose()?;
+        let clock = wiring
+            .clock
+            .map(|time| Clock::new(folder.path(), time))
+            .transpose()?;
+        Ok(Self {
+            port,
+            release: None,
+            zone: None,
+            folder,
+            state,
+            disk,
+            clock,
+            running: None,
+            earlier: String::new(),
+        })
     }
 
     /// Starts it and waits until it answers.
@@ -116,7 +137,10 @@ impl Router {
     /// # Errors
     /// When the router has no clock of its own.
     pub fn set_clock(&self, time: &str) -> Result<()> {
-        self.clock.as_ref().context("the router has no clock of its own")?.set(time)
+        self.clock
+            .as_ref()
+            .context("the router has no clock of its own")?
+            .set(time)
     }
 
     /// Runs a line of shell where the router sees its own disk, as `$1`.
@@ -124,8 +148,14 @@ impl Router {
     /// # Errors
     /// When the router has no disk of its own or the line fails.
     pub fn on_disk(&self, line: &str) -> Result<String> {
-        let disk = self.disk.as_ref().context("the router has no disk of its own")?;
-        disk.within("sh").args(["-c", line, "sh"]).arg(&self.state).run(DEFAULT_TIMEOUT)
+        let disk = self
+            .disk
+            .as_ref()
+            .context("the router has no disk of its own")?;
+        disk.within("sh")
+            .args(["-c", line, "sh"])
+            .arg(&self.state)
+            .run(DEFAULT_TIMEOUT)
     }
 
     /// The program with one of its verbs and this configuration.
@@ -133,7 +163,10 @@ impl Router {
     /// # Errors
     /// When it cannot be built.
     pub fn program(&self, verb: &str) -> Result<Program> {
-        let path = self.release.clone().map_or_else(|| program("gjallarhorn-router"), Ok)?;
+        let path = self
+            .release
+            .clone()
+            .map_or_else(|| program("gjallarhorn-router"), Ok)?;
         let program = match &self.disk {
             None => Program::new("router", path),
             Some(disk) => disk.within(path),
@@ -142,7 +175,10 @@ impl Router {
             None => program,
             Some(clock) => clock.shown_to(program),
         };
-        let program = self.zone.iter().fold(program, |program, zone| program.env("TZ", zone));
+        let program = self
+            .zone
+            .iter()
+            .fold(program, |program, zone| program.env("TZ", zone));
         Ok(program.arg(verb).arg("--config").arg(self.config()))
     }
 
@@ -165,7 +201,11 @@ impl Router {
         let mut running = self.running.take().context("the router is not running")?;
         let status = running.terminate(timeout)?;
         self.earlier.push_str(&running.log());
-        anyhow::ensure!(status.success(), "the router ended with {status}:\n{}", running.log());
+        anyhow::ensure!(
+            status.success(),
+            "the router ended with {status}:\n{}",
+            running.log()
+        );
         Ok(())
     }
 
@@ -175,7 +215,11 @@ impl Router {
     /// When nothing answers.
     pub fn post(&self, body: &[u8]) -> Result<Reply> {
         let bearer = format!("Bearer {TOKEN}");
-        http::post(&self.url("/v1/alertmanager"), &[("Authorization", &bearer)], body)
+        http::post(
+            &self.url("/v1/alertmanager"),
+            &[("Authorization", &bearer)],
+            body,
+        )
     }
 
     /// What it serves now.
@@ -243,7 +287,10 @@ fn configuration(wiring: &Wiring, folder: &Path, state: &Path, port: u16) -> Res
     );
     if let Some(webhook) = &wiring.webhook {
         secret(&folder.join("webhook"), webhook)?;
-        text.push_str(&format!("discord:\n  phone:\n    webhook_url_file: {}\n", at("webhook")));
+        text.push_str(&format!(
+            "discord:\n  phone:\n    webhook_url_file: {}\n",
+            at("webhook")
+        ));
         match &wiring.authority {
             None => text.push_str("    allow_http_loopback: true\n"),
             Some(authority) => {
@@ -254,10 +301,15 @@ fn configuration(wiring: &Wiring, folder: &Path, state: &Path, port: u16) -> Res
     }
     if let Some((port, certificate)) = &wiring.mail {
         text.push_str("mail:\n  from: Gjallarhorn <gjallarhorn@example.org>\n  to:\n    inbox: you@example.org\n");
-        text.push_str(&format!("  server:\n    host: localhost\n    port: {port}\n    deadline: 10s\n"));
+        text.push_str(&format!(
+            "  server:\n    host: localhost\n    port: {port}\n    deadline: 10s\n"
+        ));
         match certificate {
             None => text.push_str("    tls: none\n"),
-            Some(path) => text.push_str(&format!("    tls: starttls\n    extra_root_file: {}\n", path.display())),
+            Some(path) => text.push_str(&format!(
+                "    tls: starttls\n    extra_root_file: {}\n",
+                path.display()
+            )),
         }
     }
     // Tests run at any hour.

@@ -1,5 +1,5 @@
-//! Fake servers of Slack, Telegram and ntfy. They refuse what the real ones refuse, with the same answers, enforce their rate limits, and
-//! fail on demand. Each module names its sources.
+//! Fake servers of Slack, Telegram and ntfy. They refuse what the real ones refuse, with the same
+//! answers, enforce their rate limits, and fail on demand. Each module names its sources.
 
 mod ntfy;
 mod slack;
@@ -55,10 +55,17 @@ impl Chat {
         let server = Server::start(
             (Ipv4Addr::LOCALHOST, 0).into(),
             Arc::new(move |now, asked| {
-                shared.lock().unwrap_or_else(PoisonError::into_inner).react(dialect, now, asked)
+                shared
+                    .lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .react(dialect, now, asked)
             }),
         )?;
-        let chat = Chat { service, state, server };
+        let chat = Chat {
+            service,
+            state,
+            server,
+        };
         chat.state().url = chat.url();
         Ok(chat)
     }
@@ -80,7 +87,8 @@ impl Chat {
         }
     }
 
-    /// Writes the secret into `folder`, and returns the router's configuration of the target `chat`, to which keys can be added.
+    /// Writes the secret into `folder`, and returns the router's configuration of the target
+    /// `chat`, to which keys can be added.
     ///
     /// # Errors
     /// When the file cannot be written.
@@ -88,16 +96,27 @@ impl Chat {
         let (file, url) = (folder.join("chat-secret"), self.url());
         std::fs::write(&file, self.secret()).context("write the secret")?;
         let (kind, key, further) = match self.service {
-            Service::SlackBot => {
-                ("slack", "bot_token_file", format!("    channel: '#alerts'\n    api_url: {url}/api\n"))
-            }
+            Service::SlackBot => (
+                "slack",
+                "bot_token_file",
+                format!("    channel: '#alerts'\n    api_url: {url}/api\n"),
+            ),
             Service::SlackWebhook => ("slack", "webhook_url_file", String::new()),
-            Service::Telegram(chat) => {
-                ("telegram", "bot_token_file", format!("    chat_id: {chat}\n    api_url: {url}\n"))
-            }
-            Service::Ntfy => ("ntfy", "topic_url_file", "    allow_http: true\n".to_owned()),
+            Service::Telegram(chat) => (
+                "telegram",
+                "bot_token_file",
+                format!("    chat_id: {chat}\n    api_url: {url}\n"),
+            ),
+            Service::Ntfy => (
+                "ntfy",
+                "topic_url_file",
+                "    allow_http: true\n".to_owned(),
+            ),
         };
-        Ok(format!("{kind}:\n  chat:\n    {key}: {}\n{further}", file.display()))
+        Ok(format!(
+            "{kind}:\n  chat:\n    {key}: {}\n{further}",
+            file.display()
+        ))
     }
 
     /// The next request for `method` meets this fault; several calls line up.
@@ -139,7 +158,10 @@ impl Chat {
     /// The requests that were invalid, or were sent against an announced limit.
     #[must_use]
     pub fn mistakes(&self) -> Vec<Request> {
-        self.requests().into_iter().filter(|request| request.complaint.is_some() || request.is_avoidable).collect()
+        self.requests()
+            .into_iter()
+            .filter(|request| request.complaint.is_some() || request.is_avoidable)
+            .collect()
     }
 
     /// Waits for a message.
@@ -147,10 +169,23 @@ impl Chat {
     /// # Errors
     /// When none comes; the requests so far are in the error.
     pub fn wait_for(&self, what: &str, wanted: impl Fn(&Message) -> bool) -> Result<Message> {
-        until(what, DEFAULT_TIMEOUT, || self.state().messages.iter().find(|message| wanted(message)).cloned())
-            .with_context(|| {
-                format!("{:#?}\n{:?}", self.requests(), self.messages().iter().map(Message::text).collect::<Vec<_>>())
-            })
+        until(what, DEFAULT_TIMEOUT, || {
+            self.state()
+                .messages
+                .iter()
+                .find(|message| wanted(message))
+                .cloned()
+        })
+        .with_context(|| {
+            format!(
+                "{:#?}\n{:?}",
+                self.requests(),
+                self.messages()
+                    .iter()
+                    .map(Message::text)
+                    .collect::<Vec<_>>()
+            )
+        })
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

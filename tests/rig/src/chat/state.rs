@@ -56,8 +56,16 @@ impl Message {
     /// All its texts and its file, for searching.
     #[must_use]
     pub fn everything(&self) -> String {
-        let file = self.file.iter().map(|(_, bytes)| String::from_utf8_lossy(bytes).into_owned());
-        self.texts.iter().cloned().chain(file).collect::<Vec<_>>().join("\n")
+        let file = self
+            .file
+            .iter()
+            .map(|(_, bytes)| String::from_utf8_lossy(bytes).into_owned());
+        self.texts
+            .iter()
+            .cloned()
+            .chain(file)
+            .collect::<Vec<_>>()
+            .join("\n")
     }
 }
 
@@ -116,18 +124,27 @@ impl State {
         self.now = now;
         let method = (dialect.method)(asked);
         let is_avoidable = self.announced_until.is_some_and(|until| now < until);
-        let fault = self.faults.iter().position(|(wanted, _)| *wanted == method).map(|at| self.faults.remove(at).1);
+        let fault = self
+            .faults
+            .iter()
+            .position(|(wanted, _)| *wanted == method)
+            .map(|at| self.faults.remove(at).1);
         let result = match fault {
             Some(Fault::Throttle(seconds)) => Err(Refusal::Limited(seconds)),
             Some(Fault::Error(status, text)) => Err(Refusal::Denied(status, text.to_owned())),
-            Some(Fault::Proxy(status)) => Ok(Answer::html(status, &format!("cannot reach {}", asked.path))),
+            Some(Fault::Proxy(status)) => Ok(Answer::html(
+                status,
+                &format!("cannot reach {}", asked.path),
+            )),
             Some(Fault::Stall) => Ok(Answer::empty()),
             Some(Fault::AcceptThenReset) | None => (dialect.carry_out)(self, &method, asked),
         };
         let mut complaint = None;
         match &result {
             Err(Refusal::Invalid(_, text)) => complaint = Some(text.clone()),
-            Err(Refusal::Limited(seconds)) => self.announced_until = Some(now + Duration::from_secs(*seconds)),
+            Err(Refusal::Limited(seconds)) => {
+                self.announced_until = Some(now + Duration::from_secs(*seconds))
+            }
             _ => {}
         }
         let answer = result.unwrap_or_else(|refusal| (dialect.refuse)(&method, refusal));
@@ -136,15 +153,31 @@ impl State {
             Some(Fault::AcceptThenReset) => (None, Reaction::Reset),
             _ => (Some(answer.status), Reaction::Answer(answer)),
         };
-        self.requests.push(Request { at: now, method, status, complaint, is_avoidable });
+        self.requests.push(Request {
+            at: now,
+            method,
+            status,
+            complaint,
+            is_avoidable,
+        });
         reaction
     }
 
     /// Counts a request for the limit `name`: at most so many in so many seconds.
-    pub(super) fn count(&mut self, name: &'static str, windows: &[(usize, u64)]) -> Result<(), Refusal> {
+    pub(super) fn count(
+        &mut self,
+        name: &'static str,
+        windows: &[(usize, u64)],
+    ) -> Result<(), Refusal> {
         for (most, seconds) in windows {
-            let mut times = self.counted.iter().rev().filter(|(known, _)| *known == name);
-            let free_at = times.nth(most - 1).map(|(_, at)| *at + Duration::from_secs(*seconds));
+            let mut times = self
+                .counted
+                .iter()
+                .rev()
+                .filter(|(known, _)| *known == name);
+            let free_at = times
+                .nth(most - 1)
+                .map(|(_, at)| *at + Duration::from_secs(*seconds));
             if let Some(wait) = free_at.and_then(|at| at.checked_sub(self.now)) {
                 return Err(Refusal::Limited(wait.as_secs() + 1));
             }
@@ -155,13 +188,18 @@ impl State {
 
     /// Adds a message, and returns its number.
     pub(super) fn post(&mut self, message: Message) -> usize {
-        self.messages.push(Message { id: self.messages.len() + 1, ..message });
+        self.messages.push(Message {
+            id: self.messages.len() + 1,
+            ..message
+        });
         self.messages.len()
     }
 
     /// A message that has not been deleted.
     pub(super) fn message(&mut self, id: usize) -> Option<&mut Message> {
-        self.messages.iter_mut().find(|message| message.id == id && !message.is_deleted)
+        self.messages
+            .iter_mut()
+            .find(|message| message.id == id && !message.is_deleted)
     }
 }
 

@@ -29,22 +29,33 @@ pub(crate) fn apply(
     match action {
         Action::Look => Answer::json(200, &shown(&webhook)),
         Action::Delete => {
-            state.webhooks.iter_mut().filter(|one| one.id == webhook.id).for_each(|one| one.deleted = true);
+            state
+                .webhooks
+                .iter_mut()
+                .filter(|one| one.id == webhook.id)
+                .for_each(|one| one.deleted = true);
             Answer::empty()
         }
         Action::Create => create(state, now, &webhook, asked, notes),
         Action::EditMessage | Action::LookMessage | Action::DeleteMessage => {
             let found = state.messages.iter().position(|message| {
-                Some(&message.id) == route.message.as_ref() && message.webhook == webhook.id && !message.deleted
+                Some(&message.id) == route.message.as_ref()
+                    && message.webhook == webhook.id
+                    && !message.deleted
             });
-            let Some(index) = found else { return Answer::error(404, 10008, "Unknown Message") };
+            let Some(index) = found else {
+                return Answer::error(404, 10008, "Unknown Message");
+            };
             on_message(state, now, &webhook, index, action, asked, notes)
         }
     }
 }
 
 fn find(state: &State, route: &Route) -> Result<Webhook, Answer> {
-    let found = state.webhooks.iter().find(|webhook| webhook.id == route.webhook && !webhook.deleted);
+    let found = state
+        .webhooks
+        .iter()
+        .find(|webhook| webhook.id == route.webhook && !webhook.deleted);
     let webhook = found.ok_or_else(|| Answer::error(404, 10015, "Unknown Webhook"))?;
     if webhook.revoked || webhook.token != route.token {
         return Err(Answer::error(401, 50027, "Invalid Webhook Token"));
@@ -81,7 +92,13 @@ fn on_message(
     Answer::json(200, &message_json(message, webhook))
 }
 
-fn create(state: &mut State, now: Duration, webhook: &Webhook, asked: &Asked, notes: &mut Notes) -> Answer {
+fn create(
+    state: &mut State,
+    now: Duration,
+    webhook: &Webhook,
+    asked: &Asked,
+    notes: &mut Notes,
+) -> Answer {
     let payload = match accept(asked, validate::Kind::Create, notes) {
         Ok(payload) => payload,
         Err(answer) => return answer,
@@ -95,7 +112,11 @@ fn create(state: &mut State, now: Duration, webhook: &Webhook, asked: &Asked, no
     };
     let body = message_json(&message, webhook);
     state.messages.push(message);
-    if asked.flag("wait") { Answer::json(200, &body) } else { Answer::empty() }
+    if asked.flag("wait") {
+        Answer::json(200, &body)
+    } else {
+        Answer::empty()
+    }
 }
 
 /// Reads and checks a payload; what Discord would refuse is refused here.
@@ -126,16 +147,28 @@ fn accept(asked: &Asked, kind: validate::Kind, notes: &mut Notes) -> Result<Payl
 
 fn version(body: Value, files: Vec<Attached>, at: Duration) -> Version {
     let content = body["content"].as_str().unwrap_or_default();
-    Version { at, mentions: Mentions::live(content, body.get("allowed_mentions")), body, files }
+    Version {
+        at,
+        mentions: Mentions::live(content, body.get("allowed_mentions")),
+        body,
+        files,
+    }
 }
 
-/// An edit replaces what it names. Files it does not list in `attachments` are removed; without that key they stay.
-/// Mentions are read anew from what this request allows, not from what the first one did.
+/// An edit replaces what it names. Files it does not list in `attachments` are removed; without
+/// that key they stay. Mentions are read anew from what this request allows, not from what the
+/// first one did.
 fn edited(last: &Version, payload: Payload, at: Duration) -> Version {
     let mut files = last.files.clone();
     if let Some(listed) = payload.json["attachments"].as_array() {
-        let kept: Vec<String> =
-            listed.iter().map(|one| one["id"].as_str().map_or(one["id"].to_string(), str::to_owned)).collect();
+        let kept: Vec<String> = listed
+            .iter()
+            .map(|one| {
+                one["id"]
+                    .as_str()
+                    .map_or(one["id"].to_string(), str::to_owned)
+            })
+            .collect();
         files.retain(|file| kept.contains(&file.id.to_string()));
     }
     files.extend(payload.files);
@@ -153,14 +186,35 @@ fn shown(webhook: &Webhook) -> Value {
 }
 
 fn message_json(message: &Message, webhook: &Webhook) -> Value {
-    let body = message.versions.last().map_or(&Value::Null, |last| &last.body);
+    let body = message
+        .versions
+        .last()
+        .map_or(&Value::Null, |last| &last.body);
     let list = |key: &str| body[key].as_array().cloned().unwrap_or_default();
-    let files = message.versions.last().map(|last| last.files.as_slice()).unwrap_or_default();
+    let files = message
+        .versions
+        .last()
+        .map(|last| last.files.as_slice())
+        .unwrap_or_default();
     let attachments: Vec<Value> = files.iter().map(|file| attachment(file, message)).collect();
     let mut object = Map::new();
-    object.insert("edited_timestamp".into(), if message.edits() > 0 { json!(TIME) } else { Value::Null });
+    object.insert(
+        "edited_timestamp".into(),
+        if message.edits() > 0 {
+            json!(TIME)
+        } else {
+            Value::Null
+        },
+    );
     if !message.reactions.is_empty() {
-        object.insert("reactions".into(), message.reactions.iter().map(|emoji| reaction(emoji)).collect());
+        object.insert(
+            "reactions".into(),
+            message
+                .reactions
+                .iter()
+                .map(|emoji| reaction(emoji))
+                .collect(),
+        );
     }
     let rest = json!({
         "id": message.id, "type": 0, "channel_id": webhook.channel, "webhook_id": webhook.id,

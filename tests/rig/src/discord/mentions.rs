@@ -1,7 +1,8 @@
 //! Who a message would ring: the mentions in its content that `allowed_mentions` lets live.
 //!
-//! Stricter than the real service on purpose: it also counts a mention inside a code span, and one that only the default
-//! for webhooks would have kept quiet. A sender that means to be quiet says so.
+//! Stricter than the real service on purpose: it also counts a mention inside a code span, and one
+//! that only the default for webhooks would have kept quiet. A sender that means to be quiet says
+//! so.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -32,7 +33,9 @@ impl Mentions {
         };
         let parsed = |kind: &str| list(allowed, "parse").any(|word| word == kind);
         let kept = |ids: Vec<String>, kind: &str| {
-            ids.into_iter().filter(|id| parsed(kind) || list(allowed, kind).any(|one| one == id)).collect()
+            ids.into_iter()
+                .filter(|id| parsed(kind) || list(allowed, kind).any(|one| one == id))
+                .collect()
         };
         Self {
             everyone: found.everyone && parsed("everyone"),
@@ -42,10 +45,14 @@ impl Mentions {
     }
 
     fn written(content: &str) -> Self {
-        let mut found =
-            Self { everyone: content.contains("@everyone") || content.contains("@here"), ..Self::default() };
+        let mut found = Self {
+            everyone: content.contains("@everyone") || content.contains("@here"),
+            ..Self::default()
+        };
         for part in content.split("<@").skip(1) {
-            let Some((id, _)) = part.split_once('>') else { continue };
+            let Some((id, _)) = part.split_once('>') else {
+                continue;
+            };
             let (ids, id) = match id.strip_prefix('&') {
                 Some(role) => (&mut found.roles, role),
                 None => (&mut found.users, id.trim_start_matches('!')),
@@ -59,7 +66,11 @@ impl Mentions {
 }
 
 fn list<'a>(allowed: &'a Value, key: &str) -> impl Iterator<Item = &'a str> {
-    allowed[key].as_array().into_iter().flatten().filter_map(Value::as_str)
+    allowed[key]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_str)
 }
 
 #[cfg(test)]
@@ -74,14 +85,26 @@ mod tests {
     fn without_a_word_everything_lives() {
         let live = Mentions::live(LOUD, None);
         assert!(live.everyone);
-        assert_eq!((live.users, live.roles), (vec!["1".to_owned(), "2".to_owned()], vec!["3".to_owned()]));
+        assert_eq!(
+            (live.users, live.roles),
+            (vec!["1".to_owned(), "2".to_owned()], vec!["3".to_owned()])
+        );
     }
 
     #[test]
     fn an_empty_parse_silences_all_but_the_listed() {
         assert!(Mentions::live(LOUD, Some(&json!({"parse": []}))).is_empty());
-        let live = Mentions::live(LOUD, Some(&json!({"parse": [], "roles": ["3"], "users": ["9"]})));
-        assert_eq!(live, Mentions { roles: vec!["3".to_owned()], ..Mentions::default() });
+        let live = Mentions::live(
+            LOUD,
+            Some(&json!({"parse": [], "roles": ["3"], "users": ["9"]})),
+        );
+        assert_eq!(
+            live,
+            Mentions {
+                roles: vec!["3".to_owned()],
+                ..Mentions::default()
+            }
+        );
     }
 
     #[test]

@@ -1,12 +1,14 @@
-//! A peer that answers like Discord's webhook API as documented, over HTTP and TLS, and misbehaves on demand.
+//! A peer that answers like Discord's webhook API as documented, over HTTP and TLS, and misbehaves
+//! on demand.
 //!
-//! It checks every request against the documented limits and answers a broken one with the same 400 as the real service;
-//! it announces and enforces rate limits and counts the requests that were sent although a limit it had announced was
-//! still in force. It knows nothing of alerts.
+//! It checks every request against the documented limits and answers a broken one with the same 400
+//! as the real service; it announces and enforces rate limits and counts the requests that were
+//! sent although a limit it had announced was still in force. It knows nothing of alerts.
 //!
-//! Start reading at [`state`]: a request and the time go in, a reaction comes out; [`server`] carries that over sockets.
-//! Sources: Discord's API documentation (webhook resource, message resource, rate limits, error codes) and its OpenAPI
-//! description; figures that Discord does not document are marked in [`pace`].
+//! Start reading at [`state`]: a request and the time go in, a reaction comes out; [`server`]
+//! carries that over sockets. Sources: Discord's API documentation (webhook resource, message
+//! resource, rate limits, error codes) and its OpenAPI description; figures that Discord does not
+//! document are marked in [`pace`].
 
 pub(crate) mod answer;
 mod apply;
@@ -73,7 +75,10 @@ impl Peer {
         let shared = state.clone();
         let react = move |now, asked: &_| {
             let unix = Duration::from_secs(unix_now()).as_secs_f64();
-            shared.lock().unwrap_or_else(PoisonError::into_inner).react(now, unix, asked)
+            shared
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .react(now, unix, asked)
         };
         let server = Server::start(address, Arc::new(react))?;
         Ok(Self { state, server })
@@ -89,11 +94,20 @@ impl Peer {
     #[must_use]
     pub fn tls_url(&self) -> String {
         let secure = self.server.secure;
-        let host = if secure.ip().is_loopback() { "localhost".to_owned() } else { secure.ip().to_string() };
-        format!("https://{host}:{}{}", secure.port(), self.state().first_path())
+        let host = if secure.ip().is_loopback() {
+            "localhost".to_owned()
+        } else {
+            secure.ip().to_string()
+        };
+        format!(
+            "https://{host}:{}{}",
+            secure.port(),
+            self.state().first_path()
+        )
     }
 
-    /// Another webhook in the channel of the first (`share`) or in its own; returns its address without TLS.
+    /// Another webhook in the channel of the first (`share`) or in its own; returns its address
+    /// without TLS.
     pub fn add_webhook(&self, share: bool) -> String {
         let path = self.state().add_webhook(share);
         format!("http://{}{path}", self.server.plain)
@@ -139,7 +153,12 @@ impl Peer {
 
     /// A person reacts to a message with these emojis, and takes all others back.
     pub fn set_reactions(&self, id: &str, emojis: &[&str]) {
-        for message in self.state().messages.iter_mut().filter(|message| message.id == id) {
+        for message in self
+            .state()
+            .messages
+            .iter_mut()
+            .filter(|message| message.id == id)
+        {
             message.reactions = emojis.iter().map(|emoji| (*emoji).to_owned()).collect();
         }
     }
@@ -187,8 +206,15 @@ impl Peer {
         timeout: Duration,
         wanted: impl Fn(&Message) -> bool,
     ) -> Result<Message> {
-        until(what, timeout, || self.messages().into_iter().find(|message| wanted(message))).map_err(|error| {
-            let lines: Vec<_> = self.messages().iter().map(|message| message.content().to_owned()).collect();
+        until(what, timeout, || {
+            self.messages().into_iter().find(|message| wanted(message))
+        })
+        .map_err(|error| {
+            let lines: Vec<_> = self
+                .messages()
+                .iter()
+                .map(|message| message.content().to_owned())
+                .collect();
             error.context(format!("messages so far: {lines:#?}"))
         })
     }

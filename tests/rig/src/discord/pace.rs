@@ -1,4 +1,5 @@
-//! Rate limits: the ones Discord announces, the ones it only shows when they are broken, and who was told what.
+//! Rate limits: the ones Discord announces, the ones it only shows when they are broken, and who
+//! was told what.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -17,7 +18,8 @@ pub struct Rate {
 /// All limits of a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Each route of a webhook (create, edit, …) by itself; announced in the headers of each answer.
+    /// Each route of a webhook (create, edit, …) by itself; announced in the headers of each
+    /// answer.
     pub webhook: Rate,
     /// New messages in a channel; shows only as a 429 of scope `shared`.
     pub channel: Rate,
@@ -30,23 +32,42 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Global limit and the limit on old messages as Discord documents them; 5 per 2 s and 30 per minute are what its
-    /// users have measured (it announces the first and documents neither).
+    /// Global limit and the limit on old messages as Discord documents them; 5 per 2 s and 30 per
+    /// minute are what its users have measured (it announces the first and documents neither).
     #[must_use]
     pub const fn documented() -> Self {
         Self {
-            webhook: Rate { count: 5, span: Duration::from_secs(2) },
-            channel: Rate { count: 30, span: Duration::from_secs(60) },
-            global: Rate { count: 50, span: Duration::from_secs(1) },
-            old_edit: Rate { count: 3, span: Duration::from_secs(6) },
+            webhook: Rate {
+                count: 5,
+                span: Duration::from_secs(2),
+            },
+            channel: Rate {
+                count: 30,
+                span: Duration::from_secs(60),
+            },
+            global: Rate {
+                count: 50,
+                span: Duration::from_secs(1),
+            },
+            old_edit: Rate {
+                count: 3,
+                span: Duration::from_secs(6),
+            },
             old_after: Duration::from_secs(3600),
         }
     }
 
-    /// The same shape with the minute of the channel cut to six seconds, for tests that must end soon.
+    /// The same shape with the minute of the channel cut to six seconds, for tests that must end
+    /// soon.
     #[must_use]
     pub const fn brisk() -> Self {
-        Self { channel: Rate { count: 30, span: Duration::from_secs(6) }, ..Self::documented() }
+        Self {
+            channel: Rate {
+                count: 30,
+                span: Duration::from_secs(6),
+            },
+            ..Self::documented()
+        }
     }
 }
 
@@ -94,7 +115,14 @@ impl Keys {
     }
 
     fn all(&self) -> impl Iterator<Item = &str> {
-        [Some(ADDRESS), Some(self.bucket.as_str()), self.channel.as_deref(), self.old.as_deref()].into_iter().flatten()
+        [
+            Some(ADDRESS),
+            Some(self.bucket.as_str()),
+            self.channel.as_deref(),
+            self.old.as_deref(),
+        ]
+        .into_iter()
+        .flatten()
     }
 }
 
@@ -120,7 +148,12 @@ pub(crate) struct Pace {
 
 impl Pace {
     pub(crate) fn new(limits: Limits) -> Self {
-        Self { limits, windows: HashMap::new(), closed: HashMap::new(), announced: HashMap::new() }
+        Self {
+            limits,
+            windows: HashMap::new(),
+            closed: HashMap::new(),
+            announced: HashMap::new(),
+        }
     }
 
     pub(crate) fn is_old(&self, age: Duration) -> bool {
@@ -129,7 +162,8 @@ impl Pace {
 
     /// Whether the client had been told not to send this now.
     pub(crate) fn warned(&self, now: Duration, keys: &Keys) -> bool {
-        keys.all().any(|key| self.announced.get(key).is_some_and(|until| now < *until))
+        keys.all()
+            .any(|key| self.announced.get(key).is_some_and(|until| now < *until))
     }
 
     pub(crate) fn forget_announcements(&mut self) {
@@ -138,14 +172,18 @@ impl Pace {
 
     /// Closes the channel for a while without having said so before.
     pub(crate) fn throttle(&mut self, now: Duration, keys: &Keys, span: Duration) {
-        for key in [Some(&keys.bucket), keys.channel.as_ref()].into_iter().flatten() {
+        for key in [Some(&keys.bucket), keys.channel.as_ref()]
+            .into_iter()
+            .flatten()
+        {
             self.closed.insert(key.clone(), (now + span, Scope::Shared));
         }
     }
 
     /// Closes everything for a while, at the edge.
     pub(crate) fn ban(&mut self, now: Duration, span: Duration, hint: bool) {
-        self.closed.insert(ADDRESS.to_owned(), (now + span, Scope::Edge(hint)));
+        self.closed
+            .insert(ADDRESS.to_owned(), (now + span, Scope::Edge(hint)));
     }
 
     /// Counts one request, and says what its answer's headers say or why it has to wait.
@@ -175,28 +213,52 @@ impl Pace {
     fn judge(&mut self, now: Duration, keys: &Keys) -> Result<Left, Hold> {
         for key in keys.all() {
             if let Some((until, scope)) = self.closed.get(key).filter(|(until, _)| now < *until) {
-                return Err(Hold { scope: *scope, retry_after: *until - now });
+                return Err(Hold {
+                    scope: *scope,
+                    retry_after: *until - now,
+                });
             }
         }
         self.count(now, ADDRESS, self.limits.global, Scope::Global)?;
-        let (remaining, reset_after) = self.count(now, &keys.bucket, self.limits.webhook, Scope::User)?;
+        let (remaining, reset_after) =
+            self.count(now, &keys.bucket, self.limits.webhook, Scope::User)?;
         if let Some(channel) = &keys.channel {
             self.count(now, channel, self.limits.channel, Scope::Shared)?;
         }
         if let Some(old) = &keys.old {
             self.count(now, old, self.limits.old_edit, Scope::OldEdits)?;
         }
-        Ok(Left { bucket: hash(&keys.bucket), limit: self.limits.webhook.count, remaining, reset_after })
+        Ok(Left {
+            bucket: hash(&keys.bucket),
+            limit: self.limits.webhook.count,
+            remaining,
+            reset_after,
+        })
     }
 
-    fn count(&mut self, now: Duration, key: &str, rate: Rate, scope: Scope) -> Result<(u32, Duration), Hold> {
-        let window = self.windows.entry(key.to_owned()).or_insert(Window { opened: now, used: 0 });
+    fn count(
+        &mut self,
+        now: Duration,
+        key: &str,
+        rate: Rate,
+        scope: Scope,
+    ) -> Result<(u32, Duration), Hold> {
+        let window = self.windows.entry(key.to_owned()).or_insert(Window {
+            opened: now,
+            used: 0,
+        });
         if now >= window.opened + rate.span {
-            *window = Window { opened: now, used: 0 };
+            *window = Window {
+                opened: now,
+                used: 0,
+            };
         }
         let reset_after = window.opened + rate.span - now;
         if window.used >= rate.count {
-            return Err(Hold { scope, retry_after: reset_after });
+            return Err(Hold {
+                scope,
+                retry_after: reset_after,
+            });
         }
         window.used += 1;
         Ok((rate.count - window.used, reset_after))
@@ -205,8 +267,9 @@ impl Pace {
 
 /// A bucket's name tells nothing, as the real one.
 fn hash(key: &str) -> String {
-    let folded =
-        key.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| (sum ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
+    let folded = key.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| {
+        (sum ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3)
+    });
     format!("{folded:016x}")
 }
 
@@ -225,11 +288,22 @@ mod tests {
     #[test]
     fn five_pass_and_the_sixth_waits_for_the_window() {
         let mut pace = Pace::new(Limits::documented());
-        let left: Vec<u32> = (0..5).map(|_| pace.take(ms(100), &create()).unwrap().remaining).collect();
+        let left: Vec<u32> = (0..5)
+            .map(|_| pace.take(ms(100), &create()).unwrap().remaining)
+            .collect();
         assert_eq!(left, [4, 3, 2, 1, 0]);
-        assert!(pace.warned(ms(2000), &create()), "the empty bucket was announced");
+        assert!(
+            pace.warned(ms(2000), &create()),
+            "the empty bucket was announced"
+        );
         let hold = pace.take(ms(600), &create()).unwrap_err();
-        assert_eq!(hold, Hold { scope: Scope::User, retry_after: ms(1500) });
+        assert_eq!(
+            hold,
+            Hold {
+                scope: Scope::User,
+                retry_after: ms(1500)
+            }
+        );
         assert!(!pace.warned(ms(2100), &create()));
         assert!(pace.take(ms(2100), &create()).is_ok());
     }
@@ -237,10 +311,15 @@ mod tests {
     #[test]
     fn the_channel_shows_only_when_it_is_full() {
         let mut pace = Pace::new(Limits::documented());
-        let sent = (0..40).take_while(|n| pace.take(ms(n * 2000 / 5 + 1), &create()).is_ok()).count();
+        let sent = (0..40)
+            .take_while(|n| pace.take(ms(n * 2000 / 5 + 1), &create()).is_ok())
+            .count();
         assert_eq!(sent, 30);
         assert!(pace.warned(ms(59_000), &create()));
-        assert!(!pace.warned(ms(59_000), &Keys::new("1", "7", Action::EditMessage, false)), "edits go on");
+        assert!(
+            !pace.warned(ms(59_000), &Keys::new("1", "7", Action::EditMessage, false)),
+            "edits go on"
+        );
     }
 
     #[test]
@@ -259,13 +338,19 @@ mod tests {
         assert!(!pace.warned(ms(2), &create()));
         pace.ban(ms(0), ms(5000), true);
         assert!(pace.take(ms(3), &create()).is_err());
-        assert!(pace.warned(ms(4), &Keys::new("2", "8", Action::Look, false)), "for everything from this address");
+        assert!(
+            pace.warned(ms(4), &Keys::new("2", "8", Action::Look, false)),
+            "for everything from this address"
+        );
     }
 
     #[test]
     fn old_messages_take_three_edits() {
         let mut pace = Pace::new(Limits::documented());
         let keys = Keys::new("1", "7", Action::EditMessage, true);
-        assert_eq!((0..4).filter(|_| pace.take(ms(0), &keys).is_ok()).count(), 3);
+        assert_eq!(
+            (0..4).filter(|_| pace.take(ms(0), &keys).is_ok()).count(),
+            3
+        );
     }
 }

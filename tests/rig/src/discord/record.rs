@@ -66,10 +66,13 @@ impl Message {
         self.versions.len().saturating_sub(1)
     }
 
-    /// Whether a phone made a sound: a new message does unless its flags say no; an edit never does.
+    /// Whether a phone made a sound: a new message does unless its flags say no; an edit never
+    /// does.
     #[must_use]
     pub fn rang(&self) -> bool {
-        self.versions.first().is_some_and(|first| first.body["flags"].as_u64().unwrap_or(0) & SILENT == 0)
+        self.versions
+            .first()
+            .is_some_and(|first| first.body["flags"].as_u64().unwrap_or(0) & SILENT == 0)
     }
 
     /// Every text of every state, files included, for searching.
@@ -78,7 +81,10 @@ impl Message {
         let mut text = String::new();
         for version in &self.versions {
             collect(&version.body, &mut text);
-            version.files.iter().for_each(|file| text.push_str(&String::from_utf8_lossy(&file.content)));
+            version
+                .files
+                .iter()
+                .for_each(|file| text.push_str(&String::from_utf8_lossy(&file.content)));
         }
         text
     }
@@ -145,7 +151,9 @@ pub struct Tally {
 
 impl Tally {
     pub(crate) fn of(requests: &[Request]) -> Self {
-        let count = |wanted: &dyn Fn(&Request) -> bool| requests.iter().filter(|request| wanted(request)).count();
+        let count = |wanted: &dyn Fn(&Request) -> bool| {
+            requests.iter().filter(|request| wanted(request)).count()
+        };
         Self {
             requests: requests.len(),
             throttled: count(&|request| request.status == Some(429)),

@@ -55,7 +55,9 @@ impl Asked {
 
     /// The value of a flag in the query (`wait=true`).
     pub(crate) fn flag(&self, name: &str) -> bool {
-        self.query.split('&').any(|pair| pair.split_once('=') == Some((name, "true")))
+        self.query
+            .split('&')
+            .any(|pair| pair.split_once('=') == Some((name, "true")))
     }
 
     /// The payload, or why it is none.
@@ -64,10 +66,16 @@ impl Asked {
             return multipart::payload(&self.body, boundary);
         }
         if !self.content_type.starts_with("application/json") {
-            return Err("Expected \"Content-Type\" header to be one of {'application/json', 'multipart/form-data'}.");
+            return Err(
+                "Expected \"Content-Type\" header to be one of {'application/json', 'multipart/form-data'}.",
+            );
         }
-        let json = serde_json::from_slice(&self.body).map_err(|_| "The request body contains invalid JSON.")?;
-        Ok(Payload { json, files: Vec::new() })
+        let json = serde_json::from_slice(&self.body)
+            .map_err(|_| "The request body contains invalid JSON.")?;
+        Ok(Payload {
+            json,
+            files: Vec::new(),
+        })
     }
 }
 
@@ -82,10 +90,16 @@ impl Route {
         let parts: Vec<&str> = rest.split('/').collect();
         let (webhook, token, message) = match parts.as_slice() {
             ["webhooks", webhook, token] => (webhook, token, None),
-            ["webhooks", webhook, token, "messages", message] => (webhook, token, Some((*message).to_owned())),
+            ["webhooks", webhook, token, "messages", message] => {
+                (webhook, token, Some((*message).to_owned()))
+            }
             _ => return None,
         };
-        Some(Self { webhook: (*webhook).to_owned(), token: (*token).to_owned(), message })
+        Some(Self {
+            webhook: (*webhook).to_owned(),
+            token: (*token).to_owned(),
+            message,
+        })
     }
 
     /// What a method means here; none for a method that is not allowed.

@@ -8,7 +8,8 @@ use crate::dice::Dice;
 /// What the real service has been seen to do to a webhook's sender.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Cloudflare in front of Discord: 429 with an HTML body and no rate-limit header, for this long.
+    /// Cloudflare in front of Discord: 429 with an HTML body and no rate-limit header, for this
+    /// long.
     Cloudflare {
         /// How long it lasts.
         span: Duration,
@@ -36,7 +37,10 @@ pub enum Fault {
 impl Fault {
     /// Whether the request is carried out before the fault shows.
     pub(crate) fn comes_after(self) -> bool {
-        matches!(self, Self::AcceptThenReset | Self::AcceptThenStall | Self::AcceptThenGarbage)
+        matches!(
+            self,
+            Self::AcceptThenReset | Self::AcceptThenStall | Self::AcceptThenGarbage
+        )
     }
 }
 
@@ -65,7 +69,10 @@ impl Script {
     pub(crate) fn next(&mut self) -> Option<Fault> {
         self.queue.pop_front().or(self.always).or_else(|| {
             let (dice, faults) = self.chance.as_mut()?;
-            faults.iter().find(|(per_mille, _)| dice.chance(*per_mille)).map(|(_, fault)| *fault)
+            faults
+                .iter()
+                .find(|(per_mille, _)| dice.chance(*per_mille))
+                .map(|(_, fault)| *fault)
         })
     }
 }

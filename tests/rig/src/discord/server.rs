@@ -41,7 +41,10 @@ type Shared = Arc<dyn Fn(Duration, &Asked) -> Reaction + Send + Sync>;
 impl Server {
     pub(crate) fn start(address: SocketAddr, state: Shared) -> Result<Self> {
         let (tls, ca_pem) = certificates(address.ip())?;
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().context("start a runtime")?;
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build()
+            .context("start a runtime")?;
         let listeners = runtime.block_on(async {
             let plain = TcpListener::bind(address).await?;
             let secure = TcpListener::bind((address.ip(), 0)).await?;
@@ -59,7 +62,13 @@ impl Server {
                 }
             });
         });
-        Ok(Self { plain, secure, ca_pem, stop: Some(stop), thread: Some(thread) })
+        Ok(Self {
+            plain,
+            secure,
+            ca_pem,
+            stop: Some(stop),
+            thread: Some(thread),
+        })
     }
 }
 
@@ -74,13 +83,15 @@ impl Drop for Server {
 fn certificates(address: IpAddr) -> Result<(TlsAcceptor, String)> {
     let mut params = CertificateParams::default();
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-    params.distinguished_name.push(DnType::CommonName, "authority of the test peer");
+    params
+        .distinguished_name
+        .push(DnType::CommonName, "authority of the test peer");
     let authority = CertifiedIssuer::self_signed(params, KeyPair::generate()?)?;
     let key = KeyPair::generate()?;
     let names = vec!["localhost".to_owned(), address.to_string()];
     let leaf = CertificateParams::new(names)?.signed_by(&key, &authority)?;
-    let secret =
-        PrivateKeyDer::try_from(key.serialize_der()).map_err(|why| anyhow::anyhow!("key of the peer: {why}"))?;
+    let secret = PrivateKeyDer::try_from(key.serialize_der())
+        .map_err(|why| anyhow::anyhow!("key of the peer: {why}"))?;
     let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
     let config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()?
@@ -92,7 +103,9 @@ fn certificates(address: IpAddr) -> Result<(TlsAcceptor, String)> {
 async fn accept(listener: TcpListener, tls: Option<TlsAcceptor>, state: &Shared) {
     let started = Instant::now();
     loop {
-        let Ok((stream, _)) = listener.accept().await else { continue };
+        let Ok((stream, _)) = listener.accept().await else {
+            continue;
+        };
         let (state, tls) = (Arc::clone(state), tls.clone());
         tokio::spawn(async move {
             let cutter = Cutter::of(stream);
@@ -116,7 +129,10 @@ impl Cutter {
     fn of(stream: TcpStream) -> std::io::Result<(TcpStream, Self)> {
         let stream = stream.into_std()?;
         let twin = stream.try_clone()?;
-        Ok((TcpStream::from_std(stream)?, Self(TcpStream::from_std(twin)?)))
+        Ok((
+            TcpStream::from_std(stream)?,
+            Self(TcpStream::from_std(twin)?),
+        ))
     }
 
     fn cut(&self) {
@@ -129,7 +145,11 @@ where
     S: AsyncRead + AsyncWrite + Unpin,
 {
     let service = service_fn(|request| respond(request, &cutter, &state, started));
-    drop(hyper::server::conn::http1::Builder::new().serve_connection(TokioIo::new(stream), service).await);
+    drop(
+        hyper::server::conn::http1::Builder::new()
+            .serve_connection(TokioIo::new(stream), service)
+            .await,
+    );
 }
 
 type Response = hyper::Response<Full<Bytes>>;
@@ -153,7 +173,13 @@ async fn respond(
 
 async fn read(request: hyper::Request<Incoming>) -> Result<Asked, hyper::Error> {
     let (head, body) = request.into_parts();
-    let header = |name| head.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned();
+    let header = |name| {
+        head.headers
+            .get(name)
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default()
+            .to_owned()
+    };
     Ok(Asked {
         method: head.method.to_string(),
         path: head.uri.path().to_owned(),
@@ -169,5 +195,7 @@ fn wire(answer: Answer) -> Result<Response, std::io::Error> {
     for (name, value) in answer.headers {
         builder = builder.header(name, value);
     }
-    builder.body(Full::new(Bytes::from(answer.body))).map_err(std::io::Error::other)
+    builder
+        .body(Full::new(Bytes::from(answer.body)))
+        .map_err(std::io::Error::other)
 }

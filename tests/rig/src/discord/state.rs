@@ -51,13 +51,24 @@ impl State {
         state
     }
 
-    /// A new webhook in the first one's channel (`share`) or its own; returns the path of its address.
+    /// A new webhook in the first one's channel (`share`) or its own; returns the path of its
+    /// address.
     pub(crate) fn add_webhook(&mut self, share: bool) -> String {
         let id = self.fresh_id();
         let own = self.fresh_id();
-        let channel = self.webhooks.first().filter(|_| share).map_or(own, |first| first.channel.clone());
+        let channel = self
+            .webhooks
+            .first()
+            .filter(|_| share)
+            .map_or(own, |first| first.channel.clone());
         let token = format!("planted-webhook-token-{id}-0123456789abcdefghijklmnopqrstuvwxyz");
-        self.webhooks.push(Webhook { id, token, channel, deleted: false, revoked: false });
+        self.webhooks.push(Webhook {
+            id,
+            token,
+            channel,
+            deleted: false,
+            revoked: false,
+        });
         self.webhooks.last().map(path).unwrap_or_default()
     }
 
@@ -66,19 +77,31 @@ impl State {
     }
 
     pub(crate) fn first_token(&self) -> String {
-        self.webhooks.first().map(|webhook| webhook.token.clone()).unwrap_or_default()
+        self.webhooks
+            .first()
+            .map(|webhook| webhook.token.clone())
+            .unwrap_or_default()
     }
 
     pub(crate) fn delete_first(&mut self) {
-        self.webhooks.iter_mut().take(1).for_each(|webhook| webhook.deleted = true);
+        self.webhooks
+            .iter_mut()
+            .take(1)
+            .for_each(|webhook| webhook.deleted = true);
     }
 
     pub(crate) fn revoke_first(&mut self) {
-        self.webhooks.iter_mut().take(1).for_each(|webhook| webhook.revoked = true);
+        self.webhooks
+            .iter_mut()
+            .take(1)
+            .for_each(|webhook| webhook.revoked = true);
     }
 
     pub(crate) fn delete_message(&mut self, id: &str) {
-        self.messages.iter_mut().filter(|message| message.id == id).for_each(|message| message.deleted = true);
+        self.messages
+            .iter_mut()
+            .filter(|message| message.id == id)
+            .for_each(|message| message.deleted = true);
     }
 
     pub(crate) fn fresh_id(&mut self) -> String {
@@ -86,7 +109,8 @@ impl State {
         self.last_id.to_string()
     }
 
-    /// Answers one request. `now` is the time since the peer started, `unix` the seconds since 1970.
+    /// Answers one request. `now` is the time since the peer started, `unix` the seconds since
+    /// 1970.
     pub(crate) fn react(&mut self, now: Duration, unix: f64, asked: &Asked) -> Reaction {
         let mut notes = Notes::default();
         let mut avoidable = false;
@@ -106,11 +130,20 @@ impl State {
     }
 
     fn keys(&self, now: Duration, route: &Route, action: Action) -> Keys {
-        let channel =
-            self.webhooks.iter().find(|webhook| webhook.id == route.webhook).map_or("", |found| &found.channel);
-        let message = self.messages.iter().find(|message| Some(&message.id) == route.message.as_ref());
-        let made = message.and_then(|message| message.versions.first()).map(|first| first.at);
-        let old = action == Action::EditMessage && made.is_some_and(|made| self.pace.is_old(now.saturating_sub(made)));
+        let channel = self
+            .webhooks
+            .iter()
+            .find(|webhook| webhook.id == route.webhook)
+            .map_or("", |found| &found.channel);
+        let message = self
+            .messages
+            .iter()
+            .find(|message| Some(&message.id) == route.message.as_ref());
+        let made = message
+            .and_then(|message| message.versions.first())
+            .map(|first| first.at);
+        let old = action == Action::EditMessage
+            && made.is_some_and(|made| self.pace.is_old(now.saturating_sub(made)));
         Keys::new(&route.webhook, channel, action, old)
     }
 
@@ -155,20 +188,39 @@ impl State {
             Reaction::Answer(answer) => Some(answer.status),
             Reaction::Reset | Reaction::Stall => None,
         };
-        let path = route.map_or_else(|| asked.path.clone(), |route| asked.path.replace(&route.token, "***"));
+        let path = route.map_or_else(
+            || asked.path.clone(),
+            |route| asked.path.replace(&route.token, "***"),
+        );
         let (method, query) = (asked.method.clone(), asked.query.clone());
-        let Notes { complaints, ignored } = notes;
-        self.requests.push(Request { at, method, path, query, status, avoidable, complaints, ignored });
+        let Notes {
+            complaints,
+            ignored,
+        } = notes;
+        self.requests.push(Request {
+            at,
+            method,
+            path,
+            query,
+            status,
+            avoidable,
+            complaints,
+            ignored,
+        });
     }
 }
 
 /// A fault that takes the place of an answer.
 fn instead(fault: Fault) -> Reaction {
     match fault {
-        Fault::ServerError(status) => Reaction::Answer(Answer::html(status, "discord.com | Bad gateway")),
-        Fault::Overloaded(code) => {
-            Reaction::Answer(Answer::error(503, code, "API resource is currently overloaded. Try again a little later"))
+        Fault::ServerError(status) => {
+            Reaction::Answer(Answer::html(status, "discord.com | Bad gateway"))
         }
+        Fault::Overloaded(code) => Reaction::Answer(Answer::error(
+            503,
+            code,
+            "API resource is currently overloaded. Try again a little later",
+        )),
         Fault::Stall => Reaction::Stall,
         _ => Reaction::Reset,
     }

@@ -1,4 +1,5 @@
-//! Controls and observes the cluster through the official Go client, so that a bug in our own client cannot hide.
+//! Controls and observes the cluster through the official Go client, so that a bug in our own
+//! client cannot hide.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -13,7 +14,8 @@ use crate::place::checkout;
 use crate::process::{Program, Running};
 use crate::wait::DEFAULT_TIMEOUT;
 
-/// The build takes a minute with the system's Go and dqlite, and five with those of another Debian release.
+/// The build takes a minute with the system's Go and dqlite, and five with those of another Debian
+/// release.
 const BUILD_TIMEOUT: Duration = Duration::from_secs(1800);
 
 /// The timeout for the answer of one node.
@@ -49,7 +51,10 @@ impl TryFrom<u8> for Role {
     type Error = String;
 
     fn try_from(code: u8) -> Result<Self, String> {
-        [Self::Voter, Self::StandBy, Self::Spare].get(usize::from(code)).copied().ok_or(format!("no role {code}"))
+        [Self::Voter, Self::StandBy, Self::Spare]
+            .get(usize::from(code))
+            .copied()
+            .ok_or(format!("no role {code}"))
     }
 }
 
@@ -79,7 +84,13 @@ impl Answer {
     /// The number of the node.
     #[must_use]
     pub fn number(&self) -> Option<u8> {
-        self.asked.rsplit_once(':')?.0.rsplit_once('.')?.1.parse().ok()
+        self.asked
+            .rsplit_once(':')?
+            .0
+            .rsplit_once('.')?
+            .1
+            .parse()
+            .ok()
     }
 }
 
@@ -87,8 +98,8 @@ fn null_is_empty<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Vec<Member
     Ok(Option::<Vec<Member>>::deserialize(from)?.unwrap_or_default())
 }
 
-/// The path of the node's program, which is built if necessary. `GJALLARHORN_DQLITE=trixie` uses the dqlite of Debian
-/// 13.
+/// The path of the node's program, which is built if necessary. `GJALLARHORN_DQLITE=trixie` uses
+/// the dqlite of Debian 13.
 pub(super) fn program() -> Result<PathBuf> {
     let suite = std::env::var_os("GJALLARHORN_DQLITE").unwrap_or_else(|| "host".into());
     let build = Program::new("build.sh", checkout().join("tests/rig/dqlite/build.sh")).arg(suite);
@@ -110,7 +121,11 @@ impl Client {
         let certificates = folder.join("client");
         std::fs::create_dir_all(&certificates)?;
         key_pair.write(&certificates)?;
-        Ok(Self { program: program.to_path_buf(), certificates, nodes: Vec::new() })
+        Ok(Self {
+            program: program.to_path_buf(),
+            certificates,
+            nodes: Vec::new(),
+        })
     }
 
     /// Sets the addresses of nodes 1 to `size`.
@@ -120,33 +135,63 @@ impl Client {
 
     /// The same client for a node that has not joined. It must run on that node's host.
     pub(super) fn alone(self) -> Self {
-        Self { nodes: vec![format!("127.0.0.1:{PORT}")], ..self }
+        Self {
+            nodes: vec![format!("127.0.0.1:{PORT}")],
+            ..self
+        }
     }
 
     /// The command that [`Client::answers`] runs.
     pub(super) fn status_command(&self) -> Vec<String> {
         let program = [&self.program, &self.certificates].map(|path| path.display().to_string());
-        let command = [&program[0], "status", "--deadline", ANSWER_TIMEOUT, "--certs", &program[1]].map(str::to_owned);
-        command.into_iter().chain(self.nodes.iter().cloned()).collect()
+        let command = [
+            &program[0],
+            "status",
+            "--deadline",
+            ANSWER_TIMEOUT,
+            "--certs",
+            &program[1],
+        ]
+        .map(str::to_owned);
+        command
+            .into_iter()
+            .chain(self.nodes.iter().cloned())
+            .collect()
     }
 
     fn command(&self, network: &Namespaces, verb: &str) -> Program {
-        network.program("dqnode", &self.program).args([verb, "--certs"]).arg(&self.certificates)
+        network
+            .program("dqnode", &self.program)
+            .args([verb, "--certs"])
+            .arg(&self.certificates)
     }
 
     /// Whether one row is committed before `deadline`.
     pub(super) fn commits(&self, network: &Namespaces, deadline: Duration) -> Result<bool> {
         let limit = format!("{}s", deadline.as_secs());
-        let program = self.command(network, "commit").args(["--deadline", &limit]).args(&self.nodes);
+        let program = self
+            .command(network, "commit")
+            .args(["--deadline", &limit])
+            .args(&self.nodes);
         let mut running = program.start()?;
         let status = running.ended(deadline + DEFAULT_TIMEOUT)?;
         let log = running.log();
-        anyhow::ensure!(status.success() || log.contains("not committed"), "dqnode commit: {status}:\n{log}");
+        anyhow::ensure!(
+            status.success() || log.contains("not committed"),
+            "dqnode commit: {status}:\n{log}"
+        );
         Ok(status.success())
     }
 
     pub(super) fn burst(&self, network: &Namespaces) -> Result<()> {
-        let program = self.command(network, "commit").args(["--deadline", "60s", "--count", "48", "--bytes", "524288"]);
+        let program = self.command(network, "commit").args([
+            "--deadline",
+            "60s",
+            "--count",
+            "48",
+            "--bytes",
+            "524288",
+        ]);
         program.args(&self.nodes).run(DEFAULT_TIMEOUT * 2).map(drop)
     }
 
@@ -162,7 +207,9 @@ impl Client {
             .args(&self.nodes)
             .run(DEFAULT_TIMEOUT)?;
         let lines = printed.lines().filter(|line| line.starts_with('{'));
-        lines.map(|line| serde_json::from_str(line).with_context(|| line.to_owned())).collect()
+        lines
+            .map(|line| serde_json::from_str(line).with_context(|| line.to_owned()))
+            .collect()
     }
 
     pub(super) fn remove(&self, network: &Namespaces, number: u8) -> Result<()> {

@@ -24,7 +24,8 @@ pub enum Installation {
     Package,
     /// The same with the role `node` too.
     PackageWithNodeRole,
-    /// The package with a `web.yaml` as in `docs/tls.md`: a certificate of its own for the host's name, and a user.
+    /// The package with a `web.yaml` as in `docs/tls.md`: a certificate of its own for the host's
+    /// name, and a user.
     PackageWithTls,
     /// As the chart does it: on port 19137, which its configuration names.
     Chart,
@@ -32,19 +33,31 @@ pub enum Installation {
 
 impl Installation {
     fn port(self) -> u16 {
-        if self == Installation::Chart { 19137 } else { 19134 }
+        if self == Installation::Chart {
+            19137
+        } else {
+            19134
+        }
     }
 
     fn write(self, folder: &Path, host: &str) -> Result<()> {
-        let config = if self == Installation::Chart { "quorum: {exporters: {port: 19137}}\n" } else { "{}\n" };
+        let config = if self == Installation::Chart {
+            "quorum: {exporters: {port: 19137}}\n"
+        } else {
+            "{}\n"
+        };
         std::fs::write(folder.join("exporter.yml"), config)?;
         if self == Installation::PackageWithTls {
-            let options =
-                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj";
-            let openssl = Program::new("openssl", "openssl").args(options.split(' ')).arg(format!("/CN={host}"));
+            let options = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj";
+            let openssl = Program::new("openssl", "openssl")
+                .args(options.split(' '))
+                .arg(format!("/CN={host}"));
             openssl.within(folder).run(DEFAULT_TIMEOUT)?;
             let tls = "tls_server_config: {cert_file: cert.pem, key_file: key.pem}";
-            std::fs::write(folder.join(WEB_CONFIG), format!("{tls}\nbasic_auth_users: {{prometheus: '{HASH}'}}\n"))?;
+            std::fs::write(
+                folder.join(WEB_CONFIG),
+                format!("{tls}\nbasic_auth_users: {{prometheus: '{HASH}'}}\n"),
+            )?;
         }
         Ok(())
     }
@@ -79,7 +92,11 @@ impl HostExporter {
     /// # Errors
     /// When the exporter cannot be built or does not answer; its log is in the error.
     pub fn all(cluster: &Cluster) -> Result<Vec<Self>> {
-        cluster.nodes().iter().map(|node| Self::start(node, Installation::Package)).collect()
+        cluster
+            .nodes()
+            .iter()
+            .map(|node| Self::start(node, Installation::Package))
+            .collect()
     }
 
     /// Starts an exporter on one host.
@@ -92,7 +109,15 @@ impl HostExporter {
         let program = program("gjallarhorn-exporter")?;
         let port_forward = PortForward::start(node.namespaces(), installation.port())?;
         let running = serve(node, &program, folder.path(), installation, &port_forward)?;
-        Ok(Self { number: node.number(), host: node.name(), installation, port_forward, running, program, folder })
+        Ok(Self {
+            number: node.number(),
+            host: node.name(),
+            installation,
+            port_forward,
+            running,
+            program,
+            folder,
+        })
     }
 
     /// Restarts the exporter. It keeps its state file.
@@ -101,8 +126,13 @@ impl HostExporter {
     /// When it does not stop, or does not answer afterwards; its log is in the error.
     pub fn restart(&mut self, cluster: &Cluster) -> Result<()> {
         self.running.terminate(DEFAULT_TIMEOUT)?;
-        self.running =
-            serve(self.node(cluster)?, &self.program, self.folder.path(), self.installation, &self.port_forward)?;
+        self.running = serve(
+            self.node(cluster)?,
+            &self.program,
+            self.folder.path(),
+            self.installation,
+            &self.port_forward,
+        )?;
         Ok(())
     }
 
@@ -122,7 +152,11 @@ impl HostExporter {
     }
 
     fn node<'a>(&self, cluster: &'a Cluster) -> Result<&'a Node> {
-        cluster.nodes().iter().find(|node| node.number() == self.number).context("its host does not exist")
+        cluster
+            .nodes()
+            .iter()
+            .find(|node| node.number() == self.number)
+            .context("its host does not exist")
     }
 
     /// The number of its node.
@@ -163,8 +197,8 @@ impl HostExporter {
         self.running.log()
     }
 
-    /// Runs shell commands on its host as a person would, and starts the node if they contain `microk8s start`. Returns
-    /// the exit code and the output.
+    /// Runs shell commands on its host as a person would, and starts the node if they contain
+    /// `microk8s start`. Returns the exit code and the output.
     ///
     /// # Errors
     /// When it does not end, or was ended by a signal.
@@ -188,9 +222,16 @@ impl HostExporter {
         // With another root than `/`, only this makes a command ask the running service.
         flags.push(format!("--web.listen-address=:{}", self.installation.port()).into());
         let flags: Vec<_> = flags.iter().map(|flag| flag.to_string_lossy()).collect();
-        let bin = create_commands(folder, &format!("{} {}", self.program.display(), flags.join(" ")))?;
+        let bin = create_commands(
+            folder,
+            &format!("{} {}", self.program.display(), flags.join(" ")),
+        )?;
         let path = format!("{}:/usr/bin:/bin", bin.display());
-        node.namespaces().program("commands", "sh").env("PATH", path).args(["-ec", commands]).start()
+        node.namespaces()
+            .program("commands", "sh")
+            .env("PATH", path)
+            .args(["-ec", commands])
+            .start()
     }
 
     /// Runs a command of the exporter on its host. Returns the exit code and the output.
@@ -201,38 +242,66 @@ impl HostExporter {
         run(exporter(self.node(cluster)?, &self.program, self.folder.path()).args(arguments))
     }
 
-    /// Runs a command of the exporter that asks the running service. Returns the exit code and the output.
+    /// Runs a command of the exporter that asks the running service. Returns the exit code and the
+    /// output.
     ///
     /// # Errors
     /// When it does not end, or was ended by a signal.
     pub fn command_to_service(&self, arguments: &[&str]) -> Result<(i32, String)> {
         let address = format!("--web.listen-address=127.0.0.1:{}", self.port());
-        run(Program::new("exporter", &self.program).args(arguments).arg(address))
+        run(Program::new("exporter", &self.program)
+            .args(arguments)
+            .arg(address))
     }
 }
 
 /// Starts the exporter on its host and waits until it is ready.
-fn serve(node: &Node, program: &Path, folder: &Path, how: Installation, port_forward: &PortForward) -> Result<Running> {
+fn serve(
+    node: &Node,
+    program: &Path,
+    folder: &Path,
+    how: Installation,
+    port_forward: &PortForward,
+) -> Result<Running> {
     let address = format!("0.0.0.0:{}", how.port());
     let roles = (how == Installation::PackageWithNodeRole).then_some("--role=node");
-    let serve = exporter(node, program, folder).args(roles).args(["serve", "--web.listen-address", &address]);
+    let serve = exporter(node, program, folder).args(roles).args([
+        "serve",
+        "--web.listen-address",
+        &address,
+    ]);
     // A port with TLS answers 400 to plain HTTP.
     let (serve, status) = match how {
-        Installation::PackageWithTls => (serve.arg("--web.config.file").arg(folder.join(WEB_CONFIG)), 400),
-        Installation::Package | Installation::PackageWithNodeRole | Installation::Chart => (serve, 200),
+        Installation::PackageWithTls => (
+            serve.arg("--web.config.file").arg(folder.join(WEB_CONFIG)),
+            400,
+        ),
+        Installation::Package | Installation::PackageWithNodeRole | Installation::Chart => {
+            (serve, 200)
+        }
     };
     let mut running = serve.start()?;
-    running.wait_for_http(&format!("http://127.0.0.1:{}/-/ready", port_forward.port()), status, DEFAULT_TIMEOUT)?;
+    running.wait_for_http(
+        &format!("http://127.0.0.1:{}/-/ready", port_forward.port()),
+        status,
+        DEFAULT_TIMEOUT,
+    )?;
     Ok(running)
 }
 
-/// Creates a folder with the commands that a person has on the host: a fake `microk8s`, and the exporter with the flags
-/// for this host.
+/// Creates a folder with the commands that a person has on the host: a fake `microk8s`, and the
+/// exporter with the flags for this host.
 fn create_commands(folder: &Path, exporter: &str) -> Result<PathBuf> {
     let bin = folder.join("bin");
     std::fs::create_dir_all(&bin)?;
-    let microk8s = format!("[ \"$*\" = start ] && touch {}", folder.join(START_REQUESTED).display());
-    for (name, line) in [("microk8s", microk8s), ("gjallarhorn-exporter", format!("exec {exporter} \"$@\""))] {
+    let microk8s = format!(
+        "[ \"$*\" = start ] && touch {}",
+        folder.join(START_REQUESTED).display()
+    );
+    for (name, line) in [
+        ("microk8s", microk8s),
+        ("gjallarhorn-exporter", format!("exec {exporter} \"$@\"")),
+    ] {
         let path = bin.join(name);
         std::fs::write(&path, format!("#!/bin/sh\n{line}\n"))?;
         std::fs::set_permissions(&path, Permissions::from_mode(0o755))?;
@@ -248,19 +317,32 @@ fn run(program: Program) -> Result<(i32, String)> {
 fn finish(mut running: Running) -> Result<(i32, String)> {
     let status = running.ended(COMMAND_TIMEOUT)?;
     let log = running.log();
-    let code = status.code().with_context(|| format!("ended with {status}:\n{log}"))?;
+    let code = status
+        .code()
+        .with_context(|| format!("ended with {status}:\n{log}"))?;
     Ok((code, log))
 }
 
 /// The exporter program on the host of `node`.
 fn exporter(node: &Node, program: &Path, folder: &Path) -> Program {
-    node.namespaces().program("exporter", program).args(flags(node, folder))
+    node.namespaces()
+        .program("exporter", program)
+        .args(flags(node, folder))
 }
 
 /// The flags of the exporter: the host's files are its root.
 fn flags(node: &Node, folder: &Path) -> [OsString; 8] {
     let config = folder.join("exporter.yml");
-    let flags = ["--role", "quorum", "--root", "", "--config", "", "--state-dir", ""];
+    let flags = [
+        "--role",
+        "quorum",
+        "--root",
+        "",
+        "--config",
+        "",
+        "--state-dir",
+        "",
+    ];
     let mut flags = flags.map(OsString::from);
     (flags[3], flags[5], flags[7]) = (node.root().into(), config.into(), folder.into());
     flags

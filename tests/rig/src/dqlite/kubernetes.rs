@@ -1,5 +1,6 @@
-//! Kubernetes on the hosts of a cluster. One real API server answers on the port 16443 of each host whose Kubernetes runs, and
-//! the test writes the Nodes in place of kubelets. It has an etcd of its own, so it does not notice the state of dqlite.
+//! Kubernetes on the hosts of a cluster. One real API server answers on the port 16443 of each host
+//! whose Kubernetes runs, and the test writes the Nodes in place of kubelets. It has an etcd of its
+//! own, so it does not notice the state of dqlite.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -18,8 +19,8 @@ use crate::wait::DEFAULT_TIMEOUT;
 /// The port of MicroK8s' API servers.
 const PORT: u16 = 16443;
 
-/// Certificates like those of MicroK8s' `actions/common/utils.sh`: that of kube-proxy has no extensions, and the server's lacks
-/// the addresses of the hosts.
+/// Certificates like those of MicroK8s' `actions/common/utils.sh`: that of kube-proxy has no
+/// extensions, and the server's lacks the addresses of the hosts.
 const CERTIFICATES: &str = r#"
 openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=10.152.183.1 -keyout ca.key -out ca.crt
 sign() { openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial "$@"; }
@@ -45,12 +46,20 @@ impl Kubernetes {
     pub fn start() -> Result<Self> {
         let server = ApiServer::start_with(|folder| {
             bash(folder, CERTIFICATES)?;
-            Ok(vec![format!("--client-ca-file={}", folder.join("ca.crt").display())])
+            Ok(vec![format!(
+                "--client-ca-file={}",
+                folder.join("ca.crt").display()
+            )])
         })?;
-        Ok(Self { ports: BTreeMap::new(), registered: BTreeSet::new(), server })
+        Ok(Self {
+            ports: BTreeMap::new(),
+            registered: BTreeSet::new(),
+            server,
+        })
     }
 
-    /// Lets a host join: it gets the files of Kubernetes and a Node. Unless it is a worker, its API server runs.
+    /// Lets a host join: it gets the files of Kubernetes and a Node. Unless it is a worker, its API
+    /// server runs.
     ///
     /// # Errors
     /// When a file cannot be written, or the Node is refused.
@@ -73,32 +82,49 @@ impl Kubernetes {
         self.report(&name, version, true)
     }
 
-    /// Creates a Node with the address of a host and the label of MicroK8s, in place of one with that name.
+    /// Creates a Node with the address of a host and the label of MicroK8s, in place of one with
+    /// that name.
     ///
     /// # Errors
     /// When it is refused.
     pub fn register(&mut self, name: &str, host: u8, is_worker: bool) -> Result<()> {
-        let role = if is_worker { "microk8s-worker" } else { "microk8s-controlplane" };
+        let role = if is_worker {
+            "microk8s-worker"
+        } else {
+            "microk8s-controlplane"
+        };
         let node = json!({
             "apiVersion": "v1",
             "kind": "Node",
             "metadata": {"name": name, "labels": {format!("node.kubernetes.io/{role}"): role}},
             "status": {"addresses": [{"type": "InternalIP", "address": address(host)}, {"type": "Hostname", "address": name}]},
         });
-        let verb = if self.registered.insert(name.to_owned()) { "create" } else { "replace --force" };
-        self.shell(&format!("echo '{node}' | kubectl {verb} --validate=false -f -")).map(drop)
+        let verb = if self.registered.insert(name.to_owned()) {
+            "create"
+        } else {
+            "replace --force"
+        };
+        self.shell(&format!(
+            "echo '{node}' | kubectl {verb} --validate=false -f -"
+        ))
+        .map(drop)
     }
 
-    /// Writes the status of a Node, as its kubelet does, or the node controller when the kubelet is silent.
+    /// Writes the status of a Node, as its kubelet does, or the node controller when the kubelet is
+    /// silent.
     ///
     /// # Errors
     /// When there is no such Node.
     pub fn report(&self, name: &str, version: &str, is_ready: bool) -> Result<()> {
-        let ready =
-            json!({"type": "Ready", "status": if is_ready { "True" } else { "Unknown" }, "lastTransitionTime": "NOW"});
-        let patch = json!({"status": {"conditions": [ready], "nodeInfo": {"kubeletVersion": version}}}).to_string();
+        let ready = json!({"type": "Ready", "status": if is_ready { "True" } else { "Unknown" }, "lastTransitionTime": "NOW"});
+        let patch =
+            json!({"status": {"conditions": [ready], "nodeInfo": {"kubeletVersion": version}}})
+                .to_string();
         let patch = patch.replace("NOW", "'$(date -u +%FT%TZ)'");
-        self.shell(&format!("kubectl patch node {name} --subresource=status --type=merge -p '{patch}'")).map(drop)
+        self.shell(&format!(
+            "kubectl patch node {name} --subresource=status --type=merge -p '{patch}'"
+        ))
+        .map(drop)
     }
 
     /// Starts the API server of a host.
@@ -106,7 +132,10 @@ impl Kubernetes {
     /// # Errors
     /// When it runs already.
     pub fn run_on(&mut self, node: &Node) -> Result<()> {
-        self.ports.insert(node.number(), HostPort::open(node.namespaces(), PORT, self.server.port())?);
+        self.ports.insert(
+            node.number(),
+            HostPort::open(node.namespaces(), PORT, self.server.port())?,
+        );
         Ok(())
     }
 
@@ -115,7 +144,8 @@ impl Kubernetes {
         self.ports.remove(&number);
     }
 
-    /// Gives the API server a certificate that ends in so many days, or has ended. It reads the file again by itself.
+    /// Gives the API server a certificate that ends in so many days, or has ended. It reads the
+    /// file again by itself.
     ///
     /// # Errors
     /// When openssl fails.
@@ -155,8 +185,13 @@ impl Node {
     /// # Errors
     /// When a file cannot be written.
     pub fn rename(&self, name: Option<&str>) -> Result<()> {
-        let line = format!("{}\n", name.map_or_else(|| host_name(self.number()), str::to_owned));
-        ["proc/sys/kernel/hostname", "etc/hostname"].iter().try_for_each(|file| layout::write(self.root(), file, &line))
+        let line = format!(
+            "{}\n",
+            name.map_or_else(|| host_name(self.number()), str::to_owned)
+        );
+        ["proc/sys/kernel/hostname", "etc/hostname"]
+            .iter()
+            .try_for_each(|file| layout::write(self.root(), file, &line))
     }
 }
 

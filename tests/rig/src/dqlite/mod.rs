@@ -1,9 +1,11 @@
-//! Real dqlite clusters. Each node has a host of its own: a network and a mount namespace with the files of MicroK8s.
+//! Real dqlite clusters. Each node has a host of its own: a network and a mount namespace with the
+//! files of MicroK8s.
 //!
-//! A test starts a [`Cluster`], causes faults on its [`Node`]s (crash, stop, freeze, full disk, corrupt file) and in
-//! the network between them ([`Cluster::isolate`], [`Cluster::split`], [`Cluster::block`]), and checks with
-//! [`Cluster::commits`] whether it still works. All addresses and mounts are in the namespaces. The kernel removes them
-//! when the cluster is dropped, when the test panics, and when it is killed.
+//! A test starts a [`Cluster`], causes faults on its [`Node`]s (crash, stop, freeze, full disk,
+//! corrupt file) and in the network between them ([`Cluster::isolate`], [`Cluster::split`],
+//! [`Cluster::block`]), and checks with [`Cluster::commits`] whether it still works. All addresses
+//! and mounts are in the namespaces. The kernel removes them when the cluster is dropped, when the
+//! test panics, and when it is killed.
 //!
 //! - [`network`]: the network between hosts. [`layout`]: the files of MicroK8s.
 //! - [`node`]: one dqlite node. [`client`]: the Go client.
@@ -41,7 +43,8 @@ const ELECTION: Duration = Duration::from_secs(60);
 /// Hosts with a dqlite node each, in one network. Everything ends when this is dropped.
 #[derive(Debug)]
 pub struct Cluster {
-    // Dropped in this order: programs before the hosts that they use, and the folder with all files last.
+    // Dropped in this order: programs before the hosts that they use, and the folder with all files
+    // last.
     writer: Option<Running>,
     nodes: Vec<Node>,
     client: Client,
@@ -51,11 +54,12 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts `size` nodes one after the other, waits until each is ready, and writes to the cluster constantly.
+    /// Starts `size` nodes one after the other, waits until each is ready, and writes to the
+    /// cluster constantly.
     ///
     /// # Errors
-    /// When the node's program cannot be built, namespaces cannot be created (this needs root), or a node is
-    /// not ready in time.
+    /// When the node's program cannot be built, namespaces cannot be created (this needs root), or
+    /// a node is not ready in time.
     pub fn start(size: u8) -> Result<Self> {
         Self::start_with(size, KeyPair::of_cluster()?)
     }
@@ -73,9 +77,17 @@ impl Cluster {
         let program = client::program()?;
         let network = Network::new()?;
         let client = Client::new(&program, &key_pair, folder.path())?;
-        let mut cluster = Self { writer: None, nodes: Vec::new(), client, network, key_pair, _folder: folder };
+        let mut cluster = Self {
+            writer: None,
+            nodes: Vec::new(),
+            client,
+            network,
+            key_pair,
+            _folder: folder,
+        };
         for number in 1..=size {
-            let mut node = Node::create(number, &program, cluster._folder.path(), &cluster.key_pair)?;
+            let mut node =
+                Node::create(number, &program, cluster._folder.path(), &cluster.key_pair)?;
             cluster.network.add_host(number, node.namespaces())?;
             node.start()?;
             node.ready()?;
@@ -86,7 +98,8 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Adds a host with a fresh MicroK8s that has not joined: a cluster of its own on 127.0.0.1, with its own certificate.
+    /// Adds a host with a fresh MicroK8s that has not joined: a cluster of its own on 127.0.0.1,
+    /// with its own certificate.
     ///
     /// # Errors
     /// Those of [`Cluster::start`].
@@ -98,9 +111,14 @@ impl Cluster {
         self.network.add_host(number, node.namespaces())?;
         node.start()?;
         node.ready()?;
-        // Its own Kubernetes would write at once. Before the first write, dqlite has no open segment.
+        // Its own Kubernetes would write at once. Before the first write, dqlite has no open
+        // segment.
         let client = Client::new(&program, &key_pair, node.root())?.alone();
-        anyhow::ensure!(client.commits(node.namespaces(), ELECTION)?, "{} commits nothing", node.name());
+        anyhow::ensure!(
+            client.commits(node.namespaces(), ELECTION)?,
+            "{} commits nothing",
+            node.name()
+        );
         self.nodes.push(node);
         self.node(number)
     }
@@ -120,7 +138,8 @@ impl Cluster {
         self.start_writes()
     }
 
-    /// Does to the last member what `microk8s leave` and `join` do: it is removed, loses its files, and joins. It must not be running.
+    /// Does to the last member what `microk8s leave` and `join` do: it is removed, loses its files,
+    /// and joins. It must not be running.
     ///
     /// # Errors
     /// Those of [`Cluster::remove`] and [`Cluster::join`].
@@ -172,8 +191,8 @@ impl Cluster {
         self.network.namespaces().pid()
     }
 
-    /// The command that asks every node for its status through the Go client. It must run in the namespaces of
-    /// [`Cluster::network_pid`].
+    /// The command that asks every node for its status through the Go client. It must run in the
+    /// namespaces of [`Cluster::network_pid`].
     #[must_use]
     pub fn status_command(&self) -> Vec<String> {
         self.client.status_command()
@@ -210,7 +229,10 @@ impl Cluster {
     pub fn leader(&self) -> Result<u8> {
         until("a confirmed leader", ELECTION, || {
             let answers = self.answers().ok()?;
-            answers.iter().find(|answer| answer.leads()).and_then(Answer::number)
+            answers
+                .iter()
+                .find(|answer| answer.leads())
+                .and_then(Answer::number)
         })
     }
 
@@ -265,7 +287,9 @@ impl Cluster {
     /// # Errors
     /// When there is no such host.
     pub fn split(&self, numbers: &[u8]) -> Result<()> {
-        numbers.iter().try_for_each(|number| self.network.move_to_partition(*number))
+        numbers
+            .iter()
+            .try_for_each(|number| self.network.move_to_partition(*number))
     }
 
     /// Drops all packets from host `from` to host `to`, but not in the other direction.

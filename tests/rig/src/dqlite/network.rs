@@ -1,8 +1,9 @@
-//! The network between the hosts: two bridges in a namespace of their own. All hosts are on the first one; the second
-//! is for network partitions.
+//! The network between the hosts: two bridges in a namespace of their own. All hosts are on the
+//! first one; the second is for network partitions.
 //!
-//! The kernel may have no packet filter. So a host is disconnected by setting its link down, a partition moves links to
-//! the second bridge, and one direction is blocked by a wrong MAC address in the sender's neighbour table.
+//! The kernel may have no packet filter. So a host is disconnected by setting its link down, a
+//! partition moves links to the second bridge, and one direction is blocked by a wrong MAC address
+//! in the sender's neighbour table.
 
 use anyhow::Result;
 
@@ -48,33 +49,46 @@ impl Network {
         self.namespaces.shell(&format!(
             "ip link add link{number} type veth peer name eth0 netns {pid} && ip link set link{number} master main up"
         ))?;
-        host.shell(&format!("ip address add {}/24 dev eth0 && ip link set eth0 up", address(number)))?;
+        host.shell(&format!(
+            "ip address add {}/24 dev eth0 && ip link set eth0 up",
+            address(number)
+        ))?;
         Ok(())
     }
 
     /// Disconnects a host.
     pub(crate) fn disconnect(&self, number: u8) -> Result<()> {
-        self.namespaces.shell(&format!("ip link set link{number} down")).map(drop)
+        self.namespaces
+            .shell(&format!("ip link set link{number} down"))
+            .map(drop)
     }
 
     /// Connects a host to the first bridge again.
     pub(crate) fn connect(&self, number: u8) -> Result<()> {
-        self.namespaces.shell(&format!("ip link set link{number} master main up")).map(drop)
+        self.namespaces
+            .shell(&format!("ip link set link{number} master main up"))
+            .map(drop)
     }
 
     /// Moves a host to the second bridge.
     pub(crate) fn move_to_partition(&self, number: u8) -> Result<()> {
-        self.namespaces.shell(&format!("ip link set link{number} master partition up")).map(drop)
+        self.namespaces
+            .shell(&format!("ip link set link{number} master partition up"))
+            .map(drop)
     }
 }
 
 /// Drops all packets from a host to host `to`: their MAC address does not exist.
 pub(crate) fn block(host: &Namespaces, to: u8) -> Result<()> {
     let to = address(to);
-    host.shell(&format!("ip neigh replace {to} lladdr 02:00:00:00:00:99 dev eth0 nud permanent")).map(drop)
+    host.shell(&format!(
+        "ip neigh replace {to} lladdr 02:00:00:00:00:99 dev eth0 nud permanent"
+    ))
+    .map(drop)
 }
 
 /// Ends a block.
 pub(crate) fn unblock(host: &Namespaces, to: u8) -> Result<()> {
-    host.shell(&format!("ip neigh del {} dev eth0", address(to))).map(drop)
+    host.shell(&format!("ip neigh del {} dev eth0", address(to)))
+        .map(drop)
 }

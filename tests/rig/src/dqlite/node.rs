@@ -15,7 +15,8 @@ use crate::namespaces::Namespaces;
 use crate::process::Running;
 use crate::wait::DEFAULT_TIMEOUT;
 
-/// How often the leader adjusts the roles. MicroK8s does it every 30 s, which is too long for a test.
+/// How often the leader adjusts the roles. MicroK8s does it every 30 s, which is too long for a
+/// test.
 const ROLES_INTERVAL: &str = "3s";
 
 /// The file system of the data folder. It is small, so that it can be filled quickly.
@@ -37,13 +38,28 @@ pub struct Node {
 
 impl Node {
     /// Creates a host without a network link. Its node is not started.
-    pub(super) fn create(number: u8, program: &Path, folder: &Path, key_pair: &KeyPair) -> Result<Self> {
+    pub(super) fn create(
+        number: u8,
+        program: &Path,
+        folder: &Path,
+        key_pair: &KeyPair,
+    ) -> Result<Self> {
         let namespaces = Namespaces::new(&layout::host_name(number))?;
         let root = folder.join(layout::host_name(number));
         layout::create(&root, number)?;
-        let node = Self { number, program: program.to_path_buf(), root, running: None, frozen: false, namespaces };
+        let node = Self {
+            number,
+            program: program.to_path_buf(),
+            root,
+            running: None,
+            frozen: false,
+            namespaces,
+        };
         let backend = layout::backend(&node.root);
-        node.namespaces.shell(&format!("mount -t tmpfs -o {DISK_OPTIONS} tmpfs {}", backend.display()))?;
+        node.namespaces.shell(&format!(
+            "mount -t tmpfs -o {DISK_OPTIONS} tmpfs {}",
+            backend.display()
+        ))?;
         layout::prepare(&node.data_folder(), number, key_pair)?;
         Ok(node)
     }
@@ -71,7 +87,8 @@ impl Node {
         &self.namespaces
     }
 
-    /// The id of the process that keeps its host's namespaces open, for `nsenter --target PID --net --mount`.
+    /// The id of the process that keeps its host's namespaces open, for
+    /// `nsenter --target PID --net --mount`.
     #[must_use]
     pub fn host_pid(&self) -> u32 {
         self.namespaces.pid()
@@ -100,9 +117,17 @@ impl Node {
     /// # Errors
     /// When the program cannot be started.
     pub fn start(&mut self) -> Result<()> {
-        let program =
-            self.namespaces.program(&self.name(), &self.program).args(["serve", "--roles-every", ROLES_INTERVAL]);
-        self.running = Some(program.arg("--storage-dir").arg(layout::backend(&self.root)).start()?);
+        let program = self.namespaces.program(&self.name(), &self.program).args([
+            "serve",
+            "--roles-every",
+            ROLES_INTERVAL,
+        ]);
+        self.running = Some(
+            program
+                .arg("--storage-dir")
+                .arg(layout::backend(&self.root))
+                .start()?,
+        );
         Ok(())
     }
 
@@ -111,7 +136,9 @@ impl Node {
     /// # Errors
     /// When it ends or is not ready in time; its log is in the error.
     pub fn ready(&mut self) -> Result<()> {
-        self.running()?.wait_for_line(" ready", DEFAULT_TIMEOUT).map(drop)
+        self.running()?
+            .wait_for_line(" ready", DEFAULT_TIMEOUT)
+            .map(drop)
     }
 
     /// Kills it, as in a crash (SIGKILL).
@@ -125,8 +152,9 @@ impl Node {
         Ok(())
     }
 
-    /// Stops it cleanly, as `snap stop` does: it hands over its role first, if another node can take it. A node that does
-    /// not end is killed, as systemd does after its timeout. That happens to a frozen node, and sometimes to one that is cut off.
+    /// Stops it cleanly, as `snap stop` does: it hands over its role first, if another node can
+    /// take it. A node that does not end is killed, as systemd does after its timeout. That happens
+    /// to a frozen node, and sometimes to one that is cut off.
     ///
     /// # Errors
     /// When it was not running.
@@ -142,7 +170,8 @@ impl Node {
         Ok(())
     }
 
-    /// Lets a node of [`super::Cluster::add_alone`] join the first node as a worker: its dqlite is stopped for good.
+    /// Lets a node of [`super::Cluster::add_alone`] join the first node as a worker: its dqlite is
+    /// stopped for good.
     ///
     /// # Errors
     /// When it was not running.
@@ -157,7 +186,11 @@ impl Node {
     /// When `ip` fails.
     pub fn change_address(&self, number: u8) -> Result<()> {
         let address = super::network::address(number);
-        self.namespaces.shell(&format!("ip address flush dev eth0 && ip address add {address}/24 dev eth0")).map(drop)
+        self.namespaces
+            .shell(&format!(
+                "ip address flush dev eth0 && ip address add {address}/24 dev eth0"
+            ))
+            .map(drop)
     }
 
     /// Freezes it (SIGSTOP): its port stays open, but it does not answer.
@@ -203,7 +236,10 @@ impl Node {
     /// When there is no such folder.
     pub fn fill_disk(&self) -> Result<()> {
         let filler = layout::backend(&self.root).join("filler");
-        let line = format!("cat /dev/zero >{0} 2>/dev/null; test -s {0}", filler.display());
+        let line = format!(
+            "cat /dev/zero >{0} 2>/dev/null; test -s {0}",
+            filler.display()
+        );
         self.namespaces.shell(&line).map(drop)
     }
 
@@ -212,7 +248,8 @@ impl Node {
     /// # Errors
     /// When it was not filled.
     pub fn empty_disk(&self) -> Result<()> {
-        std::fs::remove_file(self.data_folder().join("filler")).context("remove the file that fills the disk")
+        std::fs::remove_file(self.data_folder().join("filler"))
+            .context("remove the file that fills the disk")
     }
 
     /// Inverts one byte in the middle of its newest closed segment. The node must not be running.
@@ -220,7 +257,9 @@ impl Node {
     /// # Errors
     /// When it has no closed segment.
     pub fn corrupt_segment(&self) -> Result<PathBuf> {
-        let Some(newest) = self.closed_segments()?.pop() else { bail!("{} has no closed segment", self.name()) };
+        let Some(newest) = self.closed_segments()?.pop() else {
+            bail!("{} has no closed segment", self.name())
+        };
         let file = OpenOptions::new().read(true).write(true).open(&newest)?;
         let middle = file.metadata()?.len() / 2;
         let mut byte = [0];
@@ -234,8 +273,15 @@ impl Node {
         let mut found = Vec::new();
         for entry in std::fs::read_dir(self.data_folder())? {
             let path = entry?.path();
-            let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-            if name.len() == 33 && name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-') {
+            let name = path
+                .file_name()
+                .and_then(|name| name.to_str())
+                .unwrap_or_default();
+            if name.len() == 33
+                && name
+                    .bytes()
+                    .all(|byte| byte.is_ascii_digit() || byte == b'-')
+            {
                 found.push(path);
             }
         }
@@ -243,19 +289,23 @@ impl Node {
         Ok(found)
     }
 
-    /// The number of members in its `cluster.yaml`, which it needs to find the others after a restart. The file is
-    /// written whenever roles are adjusted.
+    /// The number of members in its `cluster.yaml`, which it needs to find the others after a
+    /// restart. The file is written whenever roles are adjusted.
     ///
     /// # Errors
     /// When the file does not exist yet.
     pub fn known_members(&self) -> Result<usize> {
         let path = self.data_folder().join("cluster.yaml");
-        let text = std::fs::read_to_string(&path).with_context(|| format!("read {}", path.display()))?;
-        Ok(text.lines().filter(|line| line.contains("Address:")).count())
+        let text =
+            std::fs::read_to_string(&path).with_context(|| format!("read {}", path.display()))?;
+        Ok(text
+            .lines()
+            .filter(|line| line.contains("Address:"))
+            .count())
     }
 
-    /// Replaces its certificate and key with new ones, which the others do not trust. They are used after the next
-    /// start.
+    /// Replaces its certificate and key with new ones, which the others do not trust. They are used
+    /// after the next start.
     ///
     /// # Errors
     /// When openssl fails.
@@ -273,6 +323,8 @@ impl Node {
 
     fn running(&mut self) -> Result<&mut Running> {
         let name = layout::host_name(self.number);
-        self.running.as_mut().with_context(|| format!("{name} is not running"))
+        self.running
+            .as_mut()
+            .with_context(|| format!("{name} is not running"))
     }
 }

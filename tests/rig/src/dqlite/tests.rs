@@ -7,7 +7,15 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(40);
 #[ignore = "needs root and dqlite"]
 fn three_nodes_still_commit_after_one_crashes() {
     let mut cluster = Cluster::start(3).unwrap();
-    cluster.wait_for_roles(|members| members.iter().filter(|member| member.role == Role::Voter).count() == 3).unwrap();
+    cluster
+        .wait_for_roles(|members| {
+            members
+                .iter()
+                .filter(|member| member.role == Role::Voter)
+                .count()
+                == 3
+        })
+        .unwrap();
     assert!(cluster.commits(COMMIT_TIMEOUT).unwrap());
     let leader = cluster.leader().unwrap();
     cluster.node(leader).unwrap().kill().unwrap();

@@ -48,13 +48,20 @@ impl Host {
         let name = format!("pi-{number}");
         let (namespaces, root) = (Namespaces::new(&name)?, folder.join(name));
         network.add_host(number, &namespaces)?;
-        namespaces.shell(&format!("ip address add {}/24 dev eth0", network::address(layout::peer_number(number))))?;
+        namespaces.shell(&format!(
+            "ip address add {}/24 dev eth0",
+            network::address(layout::peer_number(number))
+        ))?;
         distribution.create(number, &root, folder)?;
         let options = "--silent --rate 2/s --max-time 1 --noproxy * --cacert ca.crt --cert client.crt --key client.key";
-        let writer = within(&namespaces, "writer", folder).arg("curl").args(options.split(' '));
+        let writer = within(&namespaces, "writer", folder)
+            .arg("curl")
+            .args(options.split(' '));
         let put = format!("{}/v3/kv/put?[1-1000000]", distribution.gateway());
         let mut host = Self {
-            _writer: writer.args(["--data", r#"{"key":"YQ==","value":"YQ=="}"#, &put]).start()?,
+            _writer: writer
+                .args(["--data", r#"{"key":"YQ==","value":"YQ=="}"#, &put])
+                .start()?,
             port_forward: PortForward::start(&namespaces, PORT)?,
             etcd: distribution.etcd()?,
             member: None,
@@ -91,7 +98,12 @@ impl Host {
     /// # Errors
     /// When the program cannot be started.
     pub fn start_member(&mut self) -> Result<()> {
-        self.member = Some(self.namespaces.program("etcd", &self.etcd).args(&self.flags).start()?);
+        self.member = Some(
+            self.namespaces
+                .program("etcd", &self.etcd)
+                .args(&self.flags)
+                .start()?,
+        );
         Ok(())
     }
 
@@ -104,7 +116,10 @@ impl Host {
         if std::mem::take(&mut self.is_frozen) || is_crash {
             member.kill()
         } else {
-            member.terminate(STOP_TIMEOUT).map(drop).or_else(|_| member.kill())
+            member
+                .terminate(STOP_TIMEOUT)
+                .map(drop)
+                .or_else(|_| member.kill())
         }
     }
 
@@ -115,7 +130,11 @@ impl Host {
     pub fn set_frozen(&mut self, is_frozen: bool) -> Result<()> {
         self.is_frozen = is_frozen;
         let member = self.member.as_ref().context("the member is not running")?;
-        member.signal(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT })
+        member.signal(if is_frozen {
+            Signal::SIGSTOP
+        } else {
+            Signal::SIGCONT
+        })
     }
 
     /// Whether its member was started, and not stopped by the test.
@@ -142,7 +161,10 @@ impl Host {
     pub fn exporter(&self, wrapper: &[&str]) -> Result<Program> {
         let wrapper = within(&self.namespaces, "exporter", &self.root).args(wrapper);
         let flags = ["--config", "exporter.yml", "--root"];
-        Ok(wrapper.arg(program("gjallarhorn-exporter")?).args(flags).arg(&self.root))
+        Ok(wrapper
+            .arg(program("gjallarhorn-exporter")?)
+            .args(flags)
+            .arg(&self.root))
     }
 
     /// Starts its exporter again. It keeps its state file.
@@ -150,11 +172,27 @@ impl Host {
     /// # Errors
     /// When it does not stop, or does not answer afterwards.
     pub fn restart_exporter(&mut self) -> Result<()> {
-        self.exporter.take().map(|mut exporter| exporter.terminate(DEFAULT_TIMEOUT)).transpose()?;
+        self.exporter
+            .take()
+            .map(|mut exporter| exporter.terminate(DEFAULT_TIMEOUT))
+            .transpose()?;
         let address = format!("--web.listen-address=0.0.0.0:{PORT}");
-        let mut exporter =
-            self.exporter(&[])?.args(["serve", "--role", "quorum", "--state-dir", "state", &address]).start()?;
-        exporter.wait_for_http(&format!("http://127.0.0.1:{}/-/ready", self.port()), 200, DEFAULT_TIMEOUT)?;
+        let mut exporter = self
+            .exporter(&[])?
+            .args([
+                "serve",
+                "--role",
+                "quorum",
+                "--state-dir",
+                "state",
+                &address,
+            ])
+            .start()?;
+        exporter.wait_for_http(
+            &format!("http://127.0.0.1:{}/-/ready", self.port()),
+            200,
+            DEFAULT_TIMEOUT,
+        )?;
         self.exporter = Some(exporter);
         Ok(())
     }

@@ -17,7 +17,8 @@ const QUOTA_BYTES: u32 = 16 << 20;
 /// Whose files and flags a cluster has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Distribution {
-    /// With the etcd of Debian unstable (3.5 or later). Its client port serves only gRPC, and an election takes five seconds.
+    /// With the etcd of Debian unstable (3.5 or later). Its client port serves only gRPC, and an
+    /// election takes five seconds.
     K3s,
     /// With the etcd of conda-forge (3.4).
     Kubeadm,
@@ -25,7 +26,8 @@ pub enum Distribution {
     Microk8s,
 }
 
-/// A member talks to the others on a second address of its host, so that this traffic can be blocked alone.
+/// A member talks to the others on a second address of its host, so that this traffic can be
+/// blocked alone.
 pub(super) fn peer_number(number: u8) -> u8 {
     100 + number
 }
@@ -37,7 +39,9 @@ pub(super) fn peer_url(number: u8) -> String {
 /// Creates an authority, and the key pairs `server` and `client`.
 pub(super) fn create_certificates(folder: &Path) -> Result<()> {
     let hosts = (1..=5).flat_map(|number| [number, peer_number(number)]);
-    let names: Vec<String> = hosts.map(|number| format!("IP:{}", address(number))).collect();
+    let names: Vec<String> = hosts
+        .map(|number| format!("IP:{}", address(number)))
+        .collect();
     let commands = format!(
         "new() {{ name=$1; shift; openssl ecparam -name prime256v1 -genkey -noout -out $name.key
                   openssl req -x509 -days 365 -key $name.key -subj /CN=$name -out $name.crt \"$@\"; }}
@@ -47,7 +51,11 @@ pub(super) fn create_certificates(folder: &Path) -> Result<()> {
          new client $signed -addext extendedKeyUsage=clientAuth",
         names.join(",")
     );
-    Program::new("openssl", "sh").args(["-ec", &commands]).within(folder).run(DEFAULT_TIMEOUT).map(drop)
+    Program::new("openssl", "sh")
+        .args(["-ec", &commands])
+        .within(folder)
+        .run(DEFAULT_TIMEOUT)
+        .map(drop)
 }
 
 impl Distribution {
@@ -57,10 +65,15 @@ impl Distribution {
             Distribution::K3s => ("debian.sh", ["etcd-server", "sid"]),
             Distribution::Kubeadm | Distribution::Microk8s => ("conda.sh", ["which", "etcd"]),
         };
-        let log =
-            Program::new(script, checkout().join("tests/rig/peers").join(script)).args(arguments).run(DOWNLOAD)?;
+        let log = Program::new(script, checkout().join("tests/rig/peers").join(script))
+            .args(arguments)
+            .run(DOWNLOAD)?;
         let path = PathBuf::from(log.trim().lines().last().context("no path of etcd")?);
-        Ok(if self == Distribution::K3s { path.join("usr/bin/etcd") } else { path })
+        Ok(if self == Distribution::K3s {
+            path.join("usr/bin/etcd")
+        } else {
+            path
+        })
     }
 
     pub(super) fn member_name(self, number: u8) -> String {
@@ -72,7 +85,11 @@ impl Distribution {
     }
 
     fn port(self) -> u16 {
-        if self == Distribution::Microk8s { 12379 } else { 2379 }
+        if self == Distribution::Microk8s {
+            12379
+        } else {
+            2379
+        }
     }
 
     pub(super) fn client_url(self, number: u8) -> String {
@@ -81,14 +98,28 @@ impl Distribution {
 
     /// Where a member takes requests as JSON, on its own host.
     pub(super) fn gateway(self) -> String {
-        format!("https://127.0.0.1:{}", if self == Distribution::K3s { 2382 } else { self.port() })
+        format!(
+            "https://127.0.0.1:{}",
+            if self == Distribution::K3s {
+                2382
+            } else {
+                self.port()
+            }
+        )
     }
 
-    /// The flags of a member of a cluster of `size` that is `new` or `existing`. The certificates are in `folder`.
+    /// The flags of a member of a cluster of `size` that is `new` or `existing`. The certificates
+    /// are in `folder`.
     pub(super) fn flags(self, number: u8, size: u8, state: &str, folder: &Path) -> Vec<String> {
-        let all: Vec<_> = (1..=size).map(|one| format!("{}={}", self.member_name(one), peer_url(one))).collect();
-        let (name, client, peer, all) =
-            (self.member_name(number), self.client_url(number), peer_url(number), all.join(","));
+        let all: Vec<_> = (1..=size)
+            .map(|one| format!("{}={}", self.member_name(one), peer_url(one)))
+            .collect();
+        let (name, client, peer, all) = (
+            self.member_name(number),
+            self.client_url(number),
+            peer_url(number),
+            all.join(","),
+        );
         let (port, folder) = (self.port(), folder.display());
         let mut flags = format!(
             "--name={name} --data-dir={folder}/data-{number} --unsafe-no-fsync --quota-backend-bytes={QUOTA_BYTES}
@@ -129,8 +160,16 @@ impl Distribution {
             }
         };
         std::fs::create_dir_all(root.join("proc/sys/kernel"))?;
-        std::fs::write(root.join("proc/sys/kernel/hostname"), format!("pi-{number}\n"))?;
+        std::fs::write(
+            root.join("proc/sys/kernel/hostname"),
+            format!("pi-{number}\n"),
+        )?;
         std::fs::write(root.join("exporter.yml"), "{}\n")?;
-        Program::new("files", "sh").args(["-ec", files]).arg(folder).within(root).run(DEFAULT_TIMEOUT).map(drop)
+        Program::new("files", "sh")
+            .args(["-ec", files])
+            .arg(folder)
+            .within(root)
+            .run(DEFAULT_TIMEOUT)
+            .map(drop)
     }
 }

@@ -1,6 +1,9 @@
 //! The configuration of one machine.
 
-#![expect(clippy::disallowed_methods, reason = "the configuration that ships is read")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the configuration that ships is read"
+)]
 
 use std::fs;
 use std::path::Path;
@@ -22,7 +25,12 @@ const PLAIN_RULE: &str = r#"groups:
 "#;
 
 /// Writes all files of a machine into `folder`.
-pub(super) fn write(folder: &Path, index: usize, phone: &Peer, asks_prometheus: bool) -> Result<()> {
+pub(super) fn write(
+    folder: &Path,
+    index: usize,
+    phone: &Peer,
+    asks_prometheus: bool,
+) -> Result<()> {
     fs::create_dir_all(folder.join("rules"))?;
     for entry in fs::read_dir(checkout().join("rules/essential"))? {
         let entry = entry?;
@@ -38,12 +46,22 @@ pub(super) fn write(folder: &Path, index: usize, phone: &Peer, asks_prometheus: 
         ("alertmanager.yml", alertmanager(&at)?),
         ("prometheus.yml", prometheus(&at)),
     ];
-    files.iter().try_for_each(|(name, text)| Ok(fs::write(folder.join(name), text)?))
+    files
+        .iter()
+        .try_for_each(|(name, text)| Ok(fs::write(folder.join(name), text)?))
 }
 
 fn router(at: &str, index: usize, asks_prometheus: bool) -> String {
-    let prometheus = if asks_prometheus { "prometheus: http://127.0.0.1:9090" } else { "" };
-    let (other, name, role) = (ADDRESSES[1 - index], NAMES[1 - index], ["primary", "standby"][index]);
+    let prometheus = if asks_prometheus {
+        "prometheus: http://127.0.0.1:9090"
+    } else {
+        ""
+    };
+    let (other, name, role) = (
+        ADDRESSES[1 - index],
+        NAMES[1 - index],
+        ["primary", "standby"][index],
+    );
     format!(
         "listen: [':19193']
 state_dir: {at}/state
@@ -61,10 +79,19 @@ weekly_report: [phone]
 /// The file that ships, with its webhook once for each router.
 fn alertmanager(at: &str) -> Result<String> {
     let shipped = fs::read_to_string(checkout().join("deploy/alertmanager/alertmanager.yml"))?;
-    let (before, rest) = shipped.split_once("      - url: ").context("alertmanager.yml has no webhook")?;
-    let (webhook, after) = rest.split_once("  - name: ").context("alertmanager.yml has no second receiver")?;
-    let webhook = webhook.replace("/etc/alertmanager/gjallarhorn-token", &format!("{at}/token"));
-    let both = ADDRESSES.map(|address| format!("      - url: {}", webhook.replace("127.0.0.1", address))).concat();
+    let (before, rest) = shipped
+        .split_once("      - url: ")
+        .context("alertmanager.yml has no webhook")?;
+    let (webhook, after) = rest
+        .split_once("  - name: ")
+        .context("alertmanager.yml has no second receiver")?;
+    let webhook = webhook.replace(
+        "/etc/alertmanager/gjallarhorn-token",
+        &format!("{at}/token"),
+    );
+    let both = ADDRESSES
+        .map(|address| format!("      - url: {}", webhook.replace("127.0.0.1", address)))
+        .concat();
     Ok(format!("{before}{both}  - name: {after}"))
 }
 

@@ -1,7 +1,8 @@
-//! Two machines that each run Prometheus, Alertmanager and a router, as docs/two-routers.md describes them.
+//! Two machines that each run Prometheus, Alertmanager and a router, as docs/two-routers.md
+//! describes them.
 //!
-//! Each machine has a network namespace, a cable to the other, and one to the outside. The outside has the phone and the exporter.
-//! Rules, routes and all intervals are those that ship.
+//! Each machine has a network namespace, a cable to the other, and one to the outside. The outside
+//! has the phone and the exporter. Rules, routes and all intervals are those that ship.
 
 mod files;
 mod names;
@@ -84,8 +85,8 @@ pub struct Pair {
 }
 
 impl Pair {
-    /// Makes the network and the files. The calling thread moves to the outside, and must live as long as the pair.
-    /// `asks_prometheus` gives the routers the key `prometheus`, as `setup` does.
+    /// Makes the network and the files. The calling thread moves to the outside, and must live as
+    /// long as the pair. `asks_prometheus` gives the routers the key `prometheus`, as `setup` does.
     ///
     /// # Errors
     /// When this is not root.
@@ -93,12 +94,20 @@ impl Pair {
         let (folder, outside) = (temporary()?, Namespaces::new("outside")?);
         let machine = |name: &str| {
             let (namespaces, folder) = (Namespaces::new(name)?, folder.path().join(name));
-            anyhow::Ok(Machine { running: Vec::new(), earlier: String::new(), namespaces, folder })
+            anyhow::Ok(Machine {
+                running: Vec::new(),
+                earlier: String::new(),
+                namespaces,
+                folder,
+            })
         };
         let machines = [machine(NAMES[0])?, machine(NAMES[1])?];
         let other = machines[1].namespaces.pid();
-        machines[0].namespaces.shell(&format!("ip link add partner type veth peer name partner netns {other}"))?;
-        outside.shell("ip address add 192.0.2.1/32 dev lo && ip address add 192.0.2.2/32 dev lo")?;
+        machines[0].namespaces.shell(&format!(
+            "ip link add partner type veth peer name partner netns {other}"
+        ))?;
+        outside
+            .shell("ip address add 192.0.2.1/32 dev lo && ip address add 192.0.2.2/32 dev lo")?;
         for (index, machine) in machines.iter().enumerate() {
             let (net, pid, address) = (index + 1, machine.namespaces.pid(), ADDRESSES[index]);
             outside.shell(&format!(
@@ -111,11 +120,20 @@ impl Pair {
             ))?;
         }
         Namespaces::enter_network(outside.pid())?;
-        let (phone, pools) = (Peer::start_at((PHONE, 0).into(), Limits::documented())?, Pools::serve(EXPORTER)?);
+        let (phone, pools) = (
+            Peer::start_at((PHONE, 0).into(), Limits::documented())?,
+            Pools::serve(EXPORTER)?,
+        );
         for (index, machine) in machines.iter().enumerate() {
             files::write(&machine.folder, index, &phone, asks_prometheus)?;
         }
-        Ok(Pair { phone, pools, machines, _outside: outside, _folder: folder })
+        Ok(Pair {
+            phone,
+            pools,
+            machines,
+            _outside: outside,
+            _folder: folder,
+        })
     }
 
     /// Starts a program, and waits until it answers.
@@ -124,20 +142,34 @@ impl Pair {
     /// When it does not; its log is in the error.
     pub fn start(&mut self, machine: usize, part: Part) -> Result<()> {
         let ready = Pair::url(machine, part, "/-/healthy");
-        let Machine { running, namespaces, folder, .. } = &mut self.machines[machine];
+        let Machine {
+            running,
+            namespaces,
+            folder,
+            ..
+        } = &mut self.machines[machine];
         let peer = |name: &str, storage: &str| {
-            let program = namespaces.program(name, checkout().join("tests/rig/peers/peer.sh")).arg(name);
+            let program = namespaces
+                .program(name, checkout().join("tests/rig/peers/peer.sh"))
+                .arg(name);
             let at = folder.join(name).display().to_string();
-            program.arg(format!("--config.file={at}.yml")).arg(format!("--{storage}={at}"))
+            program
+                .arg(format!("--config.file={at}.yml"))
+                .arg(format!("--{storage}={at}"))
         };
         let program = match part {
             Part::Router => {
                 let router = namespaces.program("router", program("gjallarhorn-router")?);
-                router.args(["serve", "--config"]).arg(folder.join("router.yaml"))
+                router
+                    .args(["serve", "--config"])
+                    .arg(folder.join("router.yaml"))
             }
             Part::Prometheus => peer("prometheus", "storage.tsdb.path"),
             Part::Alertmanager => peer("alertmanager", "storage.path")
-                .arg(format!("--cluster.listen-address={}:9094", ADDRESSES[machine]))
+                .arg(format!(
+                    "--cluster.listen-address={}:9094",
+                    ADDRESSES[machine]
+                ))
                 .arg(format!("--cluster.peer={}:9094", ADDRESSES[1 - machine])),
         };
         let mut started = program.start()?;
@@ -151,8 +183,13 @@ impl Pair {
     /// # Errors
     /// When it does not run.
     pub fn kill(&mut self, machine: usize, part: Part) -> Result<()> {
-        let Machine { running, earlier, .. } = &mut self.machines[machine];
-        let index = running.iter().position(|(known, _)| *known == part).context("it does not run")?;
+        let Machine {
+            running, earlier, ..
+        } = &mut self.machines[machine];
+        let index = running
+            .iter()
+            .position(|(known, _)| *known == part)
+            .context("it does not run")?;
         let (_, mut program) = running.remove(index);
         program.kill()?;
         earlier.extend((part == Part::Router).then(|| program.log()));
@@ -164,11 +201,18 @@ impl Pair {
     /// # Errors
     /// When it does not run.
     pub fn freeze(&self, machine: usize, part: Part, frozen: bool) -> Result<()> {
-        self.running(machine, part)?.signal(if frozen { Signal::SIGSTOP } else { Signal::SIGCONT })
+        self.running(machine, part)?.signal(if frozen {
+            Signal::SIGSTOP
+        } else {
+            Signal::SIGCONT
+        })
     }
 
     fn running(&self, machine: usize, part: Part) -> Result<&Running> {
-        let found = self.machines[machine].running.iter().find(|(known, _)| *known == part);
+        let found = self.machines[machine]
+            .running
+            .iter()
+            .find(|(known, _)| *known == part);
         found.map(|(_, running)| running).context("it does not run")
     }
 
@@ -177,15 +221,22 @@ impl Pair {
     /// # Errors
     /// When it is so already.
     pub fn cut(&self, machine: usize, link: Link, is_cut: bool) -> Result<()> {
-        let route = |to: &str| format!("ip route {} unreachable {to}", if is_cut { "add" } else { "delete" });
-        let shell = |machine: usize, line: &str| self.machines[machine].namespaces.shell(line).map(drop);
+        let route = |to: &str| {
+            format!(
+                "ip route {} unreachable {to}",
+                if is_cut { "add" } else { "delete" }
+            )
+        };
+        let shell =
+            |machine: usize, line: &str| self.machines[machine].namespaces.shell(line).map(drop);
         match link {
             Link::Phone => shell(machine, &route("192.0.2.1")),
             Link::Exporter => shell(machine, &route("192.0.2.2")),
             Link::Partner => (0..2).try_for_each(|index| match (is_cut, ADDRESSES[1 - index]) {
-                (true, other) => {
-                    shell(index, &format!("ip neighbour replace {other} lladdr 02:00:00:00:00:01 dev partner"))
-                }
+                (true, other) => shell(
+                    index,
+                    &format!("ip neighbour replace {other} lladdr 02:00:00:00:00:01 dev partner"),
+                ),
                 (false, other) => shell(index, &format!("ip neighbour delete {other} dev partner")),
             }),
         }
@@ -202,13 +253,23 @@ impl Pair {
     /// # Errors
     /// When it does not answer.
     pub fn post(machine: usize, part: Part, path: &str, body: &str) -> Result<Reply> {
-        http::post(&Pair::url(machine, part, path), &[("Authorization", &format!("Bearer {TOKEN}"))], body.as_bytes())
+        http::post(
+            &Pair::url(machine, part, path),
+            &[("Authorization", &format!("Bearer {TOKEN}"))],
+            body.as_bytes(),
+        )
     }
 
     /// What the routers of a machine have logged.
     #[must_use]
     pub fn log(&self, machine: usize) -> String {
-        let now = self.running(machine, Part::Router).map(Running::log).unwrap_or_default();
-        format!("log of the router on {}:\n{}{now}", NAMES[machine], self.machines[machine].earlier)
+        let now = self
+            .running(machine, Part::Router)
+            .map(Running::log)
+            .unwrap_or_default();
+        format!(
+            "log of the router on {}:\n{}{now}",
+            NAMES[machine], self.machines[machine].earlier
+        )
     }
 }

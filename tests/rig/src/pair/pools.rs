@@ -20,26 +20,46 @@ impl Pools {
         let shown = Arc::downgrade(&series);
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
-                let Some(series) = shown.upgrade() else { return };
+                let Some(series) = shown.upgrade() else {
+                    return;
+                };
                 drop(answer(stream, &series));
             }
         });
         Ok(Pools(series))
     }
 
-    /// Breaks or repairs a pool. Its alert is `ZfsPoolSuspended`, or if `is_plain` one of a rule without evidence. Both are critical.
+    /// Breaks or repairs a pool. Its alert is `ZfsPoolSuspended`, or if `is_plain` one of a rule
+    /// without evidence. Both are critical.
     pub fn set(&self, host: &str, pool: &str, is_plain: bool, is_broken: bool) {
-        let start = if is_plain { "volume_broken{" } else { "zfs_pool_state{state=\"suspended\"," };
+        let start = if is_plain {
+            "volume_broken{"
+        } else {
+            "zfs_pool_state{state=\"suspended\","
+        };
         let series = format!("{start}instance=\"{host}\",pool=\"{pool}\"}}");
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(series, is_broken);
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .insert(series, is_broken);
     }
 }
 
 fn answer(mut stream: TcpStream, series: &Series) -> std::io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(1)))?;
-    BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).for_each(drop);
-    let line = |(series, is_broken): (&String, &bool)| format!("{series} {}\n", u8::from(*is_broken));
-    let page: String = series.lock().unwrap_or_else(PoisonError::into_inner).iter().map(line).collect();
+    BufReader::new(&stream)
+        .lines()
+        .map_while(Result::ok)
+        .take_while(|line| !line.is_empty())
+        .for_each(drop);
+    let line =
+        |(series, is_broken): (&String, &bool)| format!("{series} {}\n", u8::from(*is_broken));
+    let page: String = series
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .iter()
+        .map(line)
+        .collect();
     let head = "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\nConnection: close";
     stream.write_all(format!("{head}\r\nContent-Length: {}\r\n\r\n{page}", page.len()).as_bytes())
 }

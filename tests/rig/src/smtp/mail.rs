@@ -14,7 +14,9 @@ impl Mail {
     /// Reads a mail; bytes that are not UTF-8 are replaced.
     #[must_use]
     pub fn parse(bytes: &[u8]) -> Self {
-        Self { raw: String::from_utf8_lossy(bytes).replace("\r\n", "\n") }
+        Self {
+            raw: String::from_utf8_lossy(bytes).replace("\r\n", "\n"),
+        }
     }
 
     /// The first header of this name, unfolded and decoded.
@@ -26,7 +28,9 @@ impl Mail {
     /// Everybody this copy was delivered to.
     #[must_use]
     pub fn delivered_to(&self) -> String {
-        self.header("Delivered-To").or_else(|| self.header("X-Original-To")).unwrap_or_default()
+        self.header("Delivered-To")
+            .or_else(|| self.header("X-Original-To"))
+            .unwrap_or_default()
     }
 
     /// The decoded text of the first part of this type (`text/plain`).
@@ -47,7 +51,11 @@ impl Mail {
     /// All text parts, decoded.
     #[must_use]
     pub fn everything(&self) -> String {
-        let parts = [self.header("Subject"), self.part("text/plain"), self.part("text/html")];
+        let parts = [
+            self.header("Subject"),
+            self.part("text/plain"),
+            self.part("text/html"),
+        ];
         parts.into_iter().flatten().collect::<Vec<_>>().join("\n")
     }
 }
@@ -59,7 +67,9 @@ fn head_and_body(text: &str) -> (&str, &str) {
 fn header(head: &str, name: &str) -> Option<String> {
     let mut lines = head.lines().peekable();
     while let Some(line) = lines.next() {
-        let Some((key, value)) = line.split_once(':') else { continue };
+        let Some((key, value)) = line.split_once(':') else {
+            continue;
+        };
         if !key.eq_ignore_ascii_case(name) {
             continue;
         }
@@ -76,14 +86,22 @@ fn header(head: &str, name: &str) -> Option<String> {
 fn part(text: &str, kind: &str) -> Option<String> {
     let (head, body) = head_and_body(text);
     let content_type = header(head, "Content-Type").unwrap_or_else(|| "text/plain".to_owned());
-    if let Some(boundary) = content_type.split(';').find_map(|one| one.trim().strip_prefix("boundary=")) {
+    if let Some(boundary) = content_type
+        .split(';')
+        .find_map(|one| one.trim().strip_prefix("boundary="))
+    {
         let marker = format!("--{}", boundary.trim_matches('"'));
-        return body.split(&marker).skip(1).find_map(|one| part(one.trim_start_matches('\n'), kind));
+        return body
+            .split(&marker)
+            .skip(1)
+            .find_map(|one| part(one.trim_start_matches('\n'), kind));
     }
     if !content_type.to_ascii_lowercase().starts_with(kind) {
         return None;
     }
-    let encoding = header(head, "Content-Transfer-Encoding").unwrap_or_default().to_ascii_lowercase();
+    let encoding = header(head, "Content-Transfer-Encoding")
+        .unwrap_or_default()
+        .to_ascii_lowercase();
     Some(match encoding.as_str() {
         "base64" => decode_base64(body),
         "quoted-printable" => decode_quoted(body, false),
@@ -103,7 +121,10 @@ fn decode_quoted(text: &str, words: bool) -> String {
     let mut out = Vec::with_capacity(bytes.len());
     let mut at = 0;
     while let Some(&byte) = bytes.get(at) {
-        let pair = bytes.get(at + 1..at + 3).filter(|_| byte == b'=').and_then(|pair| std::str::from_utf8(pair).ok());
+        let pair = bytes
+            .get(at + 1..at + 3)
+            .filter(|_| byte == b'=')
+            .and_then(|pair| std::str::from_utf8(pair).ok());
         match pair.and_then(|pair| u8::from_str_radix(pair, 16).ok()) {
             Some(decoded) => {
                 out.push(decoded);
@@ -126,11 +147,17 @@ fn decode_words(value: &str) -> String {
     while let Some((before, word)) = rest.split_once("=?") {
         let mut pieces = word.splitn(3, '?');
         let (_, encoding) = (pieces.next(), pieces.next().unwrap_or_default());
-        let Some((text, after)) = pieces.next().and_then(|tail| tail.split_once("?=")) else { break };
+        let Some((text, after)) = pieces.next().and_then(|tail| tail.split_once("?=")) else {
+            break;
+        };
         if !(after_word && before.trim().is_empty()) {
             out.push_str(before);
         }
-        out.push_str(&if encoding.eq_ignore_ascii_case("b") { decode_base64(text) } else { decode_quoted(text, true) });
+        out.push_str(&if encoding.eq_ignore_ascii_case("b") {
+            decode_base64(text)
+        } else {
+            decode_quoted(text, true)
+        });
         (rest, after_word) = (after, true);
     }
     out + rest

@@ -1,4 +1,5 @@
-//! A real postfix on a loopback port, with STARTTLS and greylisting; all of its state in a folder of its own.
+//! A real postfix on a loopback port, with STARTTLS and greylisting; all of its state in a folder
+//! of its own.
 
 #![expect(clippy::disallowed_methods, reason = "mailboxes are files")]
 
@@ -26,7 +27,8 @@ pub struct Postfix {
 }
 
 impl Postfix {
-    /// Starts it. The first try of each client, sender and recipient is turned away for `grey` (0 turns that off).
+    /// Starts it. The first try of each client, sender and recipient is turned away for `grey` (0
+    /// turns that off).
     ///
     /// # Errors
     /// When this process is not root, or postfix cannot be unpacked or started.
@@ -45,7 +47,10 @@ impl Postfix {
     fn run(grey: Duration, tls: &str) -> Result<Self> {
         let folder = temporary()?;
         std::fs::set_permissions(folder.path(), std::fs::Permissions::from_mode(0o755))?;
-        let postfix = Self { folder, port: free_port()? };
+        let postfix = Self {
+            folder,
+            port: free_port()?,
+        };
         let port = postfix.port.to_string();
         postfix
             .script("start")
@@ -69,31 +74,51 @@ impl Postfix {
     /// When the mailbox cannot be read.
     pub fn mailbox(&self) -> Result<Vec<Mail>> {
         let folder = self.folder.path().join("mail/all/new");
-        let Ok(entries) = std::fs::read_dir(&folder) else { return Ok(Vec::new()) };
+        let Ok(entries) = std::fs::read_dir(&folder) else {
+            return Ok(Vec::new());
+        };
         let mut files = Vec::new();
         for entry in entries {
             let entry = entry?;
             files.push((entry.metadata()?.modified()?, entry.path()));
         }
         files.sort();
-        files.into_iter().map(|(_, path)| Ok(Mail::parse(&std::fs::read(path)?))).collect()
+        files
+            .into_iter()
+            .map(|(_, path)| Ok(Mail::parse(&std::fs::read(path)?)))
+            .collect()
     }
 
     /// Waits for a mail that satisfies `wanted`.
     ///
     /// # Errors
     /// When none does within `timeout`; the subjects of all mails are in the error.
-    pub fn wait_for_mail(&self, what: &str, timeout: Duration, wanted: impl Fn(&Mail) -> bool) -> Result<Mail> {
-        let found = until(what, timeout, || self.mailbox().unwrap_or_default().into_iter().find(|mail| wanted(mail)));
+    pub fn wait_for_mail(
+        &self,
+        what: &str,
+        timeout: Duration,
+        wanted: impl Fn(&Mail) -> bool,
+    ) -> Result<Mail> {
+        let found = until(what, timeout, || {
+            self.mailbox()
+                .unwrap_or_default()
+                .into_iter()
+                .find(|mail| wanted(mail))
+        });
         found.map_err(|error| {
             let mails = self.mailbox().unwrap_or_default();
-            let subjects: Vec<_> = mails.iter().map(|mail| mail.header("Subject").unwrap_or_default()).collect();
+            let subjects: Vec<_> = mails
+                .iter()
+                .map(|mail| mail.header("Subject").unwrap_or_default())
+                .collect();
             error.context(format!("mails so far: {subjects:#?}"))
         })
     }
 
     fn script(&self, verb: &str) -> Program {
-        Program::new("postfix.sh", checkout().join("tests/rig/peers/postfix.sh")).arg(verb).arg(self.folder.path())
+        Program::new("postfix.sh", checkout().join("tests/rig/peers/postfix.sh"))
+            .arg(verb)
+            .arg(self.folder.path())
     }
 }
 

@@ -1,4 +1,5 @@
-//! A small SMTP server that fails on demand: in the line of its script, one fault for each transaction.
+//! A small SMTP server that fails on demand: in the line of its script, one fault for each
+//! transaction.
 //!
 //! It never offers STARTTLS, which is a fault of its own to a sender that insists.
 
@@ -69,7 +70,12 @@ impl Scripted {
         let state = Arc::clone(&shared);
         let handle = OwnedFd::from(listener.try_clone()?).into();
         let thread = std::thread::spawn(move || accept(&listener, &state));
-        Ok(Self { shared, address, listener: handle, thread: Some(thread) })
+        Ok(Self {
+            shared,
+            address,
+            listener: handle,
+            thread: Some(thread),
+        })
     }
 
     /// Its port.
@@ -80,7 +86,11 @@ impl Scripted {
 
     /// The next connection meets this fault; several calls line up.
     pub fn fail_next(&self, fault: Fault) {
-        self.shared.script.lock().unwrap_or_else(PoisonError::into_inner).push_back(fault);
+        self.shared
+            .script
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .push_back(fault);
     }
 
     /// The mails kept so far.
@@ -92,14 +102,19 @@ impl Scripted {
     /// The same, each with the Unix time at which it arrived.
     #[must_use]
     pub fn arrivals(&self) -> Vec<(u64, Mail)> {
-        self.shared.mails.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.shared
+            .mails
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 }
 
 impl Drop for Scripted {
     fn drop(&mut self) {
         self.shared.ending.store(true, Ordering::Relaxed);
-        // Ends the thread's accept. A connection would not do, because the server may be in another network namespace.
+        // Ends the thread's accept. A connection would not do, because the server may be in another
+        // network namespace.
         drop(self.listener.shutdown(Shutdown::Both));
         drop(self.thread.take().map(JoinHandle::join));
     }
@@ -113,7 +128,11 @@ fn accept(listener: &TcpListener, shared: &Arc<Shared>) {
 }
 
 fn converse(stream: &TcpStream, shared: &Shared) -> std::io::Result<()> {
-    let fault = shared.script.lock().unwrap_or_else(PoisonError::into_inner).pop_front();
+    let fault = shared
+        .script
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .pop_front();
     let mut writer = stream.try_clone()?;
     let mut say = move |code: u16, text: &str| match text.split_once('\n') {
         Some((first, last)) => write!(writer, "{code}-{first}\r\n{code} {last}\r\n"),
@@ -162,7 +181,11 @@ fn take(
         say(code, "scripted")?;
         return Ok(true);
     }
-    shared.mails.lock().unwrap_or_else(PoisonError::into_inner).push((unix_now(), mail));
+    shared
+        .mails
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .push((unix_now(), mail));
     match fault {
         Some(Fault::DropAfterContent) => return Ok(false),
         Some(Fault::StallAfterContent) => {
@@ -214,8 +237,15 @@ mod tests {
         assert!(talk(&peer).starts_with("421"));
         assert!(talk(&peer).contains("451"));
         assert!(talk(&peer).contains("550"));
-        assert!(talk(&peer).ends_with("354 go on\r\n"), "the answer to the mail is missing");
-        assert_eq!(peer.mailbox().len(), 1, "what was dropped after its end was kept");
+        assert!(
+            talk(&peer).ends_with("354 go on\r\n"),
+            "the answer to the mail is missing"
+        );
+        assert_eq!(
+            peer.mailbox().len(),
+            1,
+            "what was dropped after its end was kept"
+        );
         assert!(talk(&peer).contains("250 kept"));
     }
 }

@@ -1,4 +1,5 @@
-//! Checks that every alert has its annotations, a runbook, and tests in which it fires and does not fire.
+//! Checks that every alert has its annotations, a runbook, and tests in which it fires and does not
+//! fire.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,16 +18,37 @@ const ALWAYS: &[&str] = &["Watchdog"];
 #[must_use]
 pub fn check_annotations(alert: &Alert) -> Vec<String> {
     let name = &alert.name;
-    let blank = |key: &&str| alert.annotations.get(*key).is_none_or(|text| text.trim().is_empty());
-    let mut findings: Vec<String> =
-        ANNOTATIONS.iter().copied().filter(blank).map(|key| format!("{name}: no {key}")).collect();
-    let severity = alert.labels.get("severity").map(String::as_str).unwrap_or_default();
+    let blank = |key: &&str| {
+        alert
+            .annotations
+            .get(*key)
+            .is_none_or(|text| text.trim().is_empty())
+    };
+    let mut findings: Vec<String> = ANNOTATIONS
+        .iter()
+        .copied()
+        .filter(blank)
+        .map(|key| format!("{name}: no {key}"))
+        .collect();
+    let severity = alert
+        .labels
+        .get("severity")
+        .map(String::as_str)
+        .unwrap_or_default();
     if !SEVERITIES.contains(&severity) {
-        findings.push(format!("{name}: severity {severity:?} is not one of {SEVERITIES:?}"));
+        findings.push(format!(
+            "{name}: severity {severity:?} is not one of {SEVERITIES:?}"
+        ));
     }
-    let page = alert.annotations.get("runbook_url").map(String::as_str).unwrap_or_default();
+    let page = alert
+        .annotations
+        .get("runbook_url")
+        .map(String::as_str)
+        .unwrap_or_default();
     if page != format!("/runbooks/{name}") {
-        findings.push(format!("{name}: runbook_url is not the alert's own runbook"));
+        findings.push(format!(
+            "{name}: runbook_url is not the alert's own runbook"
+        ));
     }
     findings
 }
@@ -35,7 +57,11 @@ pub fn check_annotations(alert: &Alert) -> Vec<String> {
 #[must_use]
 pub fn check_runbook(alert: &Alert, pages: &BTreeSet<String>) -> Vec<String> {
     let page = format!("{}.md", alert.name);
-    if pages.contains(&page) { Vec::new() } else { vec![format!("{}: no runbook {page}", alert.name)] }
+    if pages.contains(&page) {
+        Vec::new()
+    } else {
+        vec![format!("{}: no runbook {page}", alert.name)]
+    }
 }
 
 /// Checks that the alert has a test in which it fires, and one in which it does not.
@@ -53,27 +79,42 @@ pub fn check_tests(alert: &Alert, tests: &[RuleTest]) -> Vec<String> {
     findings
 }
 
-/// Checks that each alert has a row `| name | severities |` in the table of `readme`, which gives the reason for its severity.
+/// Checks that each alert has a row `| name | severities |` in the table of `readme`, which gives
+/// the reason for its severity.
 #[must_use]
 pub fn check_table(alerts: &[Alert], readme: &str) -> Vec<String> {
     let mut severities: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for alert in alerts {
-        severities.entry(&alert.name).or_default().extend(alert.labels.get("severity").map(String::as_str));
+        severities
+            .entry(&alert.name)
+            .or_default()
+            .extend(alert.labels.get("severity").map(String::as_str));
     }
-    let rows = severities.into_iter().map(|(name, severities)| format!("| {name} | {} |", severities.join(", ")));
+    let rows = severities
+        .into_iter()
+        .map(|(name, severities)| format!("| {name} | {} |", severities.join(", ")));
     let missing = rows.filter(|row| !readme.lines().any(|line| line.starts_with(row)));
-    missing.map(|row| format!("no row {row:?} in docs/severities.md")).collect()
+    missing
+        .map(|row| format!("no row {row:?} in docs/severities.md"))
+        .collect()
 }
 
-/// Checks the metrics in the alert's expression and in its templates, and the labels that its templates use.
+/// Checks the metrics in the alert's expression and in its templates, and the labels that its
+/// templates use.
 #[must_use]
 pub fn check_queries(alert: &Alert, metrics: &KnownMetrics) -> Vec<String> {
     let mut findings = metrics.check(&alert.name, &alert.expr);
     let known = metrics.alert_labels(&alert.expr);
     for (key, template) in &alert.annotations {
         let place = format!("{} {key}", alert.name);
-        findings.extend(inside_template(template).iter().flat_map(|text| metrics.check(&place, text)));
-        let unknown = template_labels(template).into_iter().filter(|label| !known.contains(label));
+        findings.extend(
+            inside_template(template)
+                .iter()
+                .flat_map(|text| metrics.check(&place, text)),
+        );
+        let unknown = template_labels(template)
+            .into_iter()
+            .filter(|label| !known.contains(label));
         findings.extend(unknown.map(|label| format!("{place}: the alert has no label `{label}`")));
     }
     findings
@@ -86,8 +127,19 @@ mod tests {
 
     fn alert() -> Alert {
         let url = "/runbooks/A";
-        let words = [("summary", "s"), ("over", "o"), ("action", "a"), ("description", "d"), ("runbook_url", url)];
-        let map = |pairs: &[(&str, &str)]| pairs.iter().map(|(a, b)| ((*a).to_owned(), (*b).to_owned())).collect();
+        let words = [
+            ("summary", "s"),
+            ("over", "o"),
+            ("action", "a"),
+            ("description", "d"),
+            ("runbook_url", url),
+        ];
+        let map = |pairs: &[(&str, &str)]| {
+            pairs
+                .iter()
+                .map(|(a, b)| ((*a).to_owned(), (*b).to_owned()))
+                .collect()
+        };
         Alert {
             name: "A".into(),
             expr: "up == 0".into(),
@@ -102,7 +154,12 @@ mod tests {
         for key in ANNOTATIONS {
             let mut changed = alert();
             changed.annotations.remove(*key);
-            assert!(check_annotations(&changed).iter().any(|finding| finding.contains(key)), "{key}");
+            assert!(
+                check_annotations(&changed)
+                    .iter()
+                    .any(|finding| finding.contains(key)),
+                "{key}"
+            );
         }
         let mut changed = alert();
         changed.labels.insert("severity".into(), "page".into());
@@ -111,7 +168,10 @@ mod tests {
 
     #[test]
     fn a_missing_runbook_is_found() {
-        assert_eq!(check_runbook(&alert(), &BTreeSet::from(["A.md".to_owned()])), [""; 0]);
+        assert_eq!(
+            check_runbook(&alert(), &BTreeSet::from(["A.md".to_owned()])),
+            [""; 0]
+        );
         assert_eq!(check_runbook(&alert(), &BTreeSet::new()).len(), 1);
     }
 
@@ -120,15 +180,33 @@ mod tests {
         let mut warning = alert();
         warning.labels.insert("severity".into(), "warning".into());
         let alerts = [alert(), warning];
-        assert_eq!(check_table(&alerts, "| alert | severity |\n| A | critical, warning | 2 min | why |"), [""; 0]);
-        assert_eq!(check_table(&alerts, "| A | critical | 2 min | why |").len(), 1);
+        assert_eq!(
+            check_table(
+                &alerts,
+                "| alert | severity |\n| A | critical, warning | 2 min | why |"
+            ),
+            [""; 0]
+        );
+        assert_eq!(
+            check_table(&alerts, "| A | critical | 2 min | why |").len(),
+            1
+        );
     }
 
     #[test]
     fn an_alert_needs_a_test_in_which_it_fires_and_one_in_which_it_does_not() {
-        let firing = RuleTest { alertname: "A".into(), exp_alerts: vec![Expected::default()] };
-        let silent = RuleTest { alertname: "A".into(), exp_alerts: Vec::new() };
-        assert_eq!(check_tests(&alert(), &[firing.clone(), silent.clone()]), [""; 0]);
+        let firing = RuleTest {
+            alertname: "A".into(),
+            exp_alerts: vec![Expected::default()],
+        };
+        let silent = RuleTest {
+            alertname: "A".into(),
+            exp_alerts: Vec::new(),
+        };
+        assert_eq!(
+            check_tests(&alert(), &[firing.clone(), silent.clone()]),
+            [""; 0]
+        );
         assert!(check_tests(&alert(), &[firing])[0].contains("does not fire"));
         assert!(check_tests(&alert(), &[silent])[0].contains("it fires"));
     }
@@ -139,8 +217,14 @@ mod tests {
         let metrics = KnownMetrics::default().with_foreign(foreign).unwrap();
         let mut changed = alert();
         assert_eq!(check_queries(&changed, &metrics), [""; 0]);
-        changed.annotations.insert("summary".into(), "{{ range query (printf `upp{job=%q}` $labels.jobb) }}".into());
+        changed.annotations.insert(
+            "summary".into(),
+            "{{ range query (printf `upp{job=%q}` $labels.jobb) }}".into(),
+        );
         let findings = check_queries(&changed, &metrics).join("\n");
-        assert!(findings.contains("`upp`") && findings.contains("`jobb`"), "{findings}");
+        assert!(
+            findings.contains("`upp`") && findings.contains("`jobb`"),
+            "{findings}"
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Files in which a test records what real programs did, such as `docs/kubernetes-permissions.md`. They need root, so
-//! `cargo xtask generate` does not write them.
+//! Files in which a test records what real programs did, such as `docs/kubernetes-permissions.md`.
+//! They need root, so `cargo xtask generate` does not write them.
 
 use std::path::Path;
 
@@ -18,8 +18,9 @@ pub fn compare(folder: &Path, name: &str, fresh: &str, write: bool) -> Result<Op
         std::fs::write(&path, fresh)?;
     }
     let stored = tree::read(&path).unwrap_or_default();
-    Ok((stored != fresh)
-        .then(|| format!("{name} differs; to see it, run with GJALLARHORN_GOLDEN=write, then git diff")))
+    Ok((stored != fresh).then(|| {
+        format!("{name} differs; to see it, run with GJALLARHORN_GOLDEN=write, then git diff")
+    }))
 }
 
 #[cfg(test)]
@@ -29,9 +30,25 @@ mod tests {
     #[test]
     fn a_difference_is_found_until_the_file_is_written() {
         let folder = gjallarhorn_rig::place::temporary().unwrap();
-        assert!(compare(folder.path(), "a.txt", "x", false).unwrap().is_some());
-        assert!(compare(folder.path(), "a.txt", "x", true).unwrap().is_none());
-        assert!(compare(folder.path(), "a.txt", "x", false).unwrap().is_none());
-        assert!(compare(folder.path(), "a.txt", "y", false).unwrap().is_some());
+        assert!(
+            compare(folder.path(), "a.txt", "x", false)
+                .unwrap()
+                .is_some()
+        );
+        assert!(
+            compare(folder.path(), "a.txt", "x", true)
+                .unwrap()
+                .is_none()
+        );
+        assert!(
+            compare(folder.path(), "a.txt", "x", false)
+                .unwrap()
+                .is_none()
+        );
+        assert!(
+            compare(folder.path(), "a.txt", "y", false)
+                .unwrap()
+                .is_some()
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The metrics that a rule or dashboard may use: ours from the family tables, others from `rules/foreign-families.yaml`.
+//! The metrics that a rule or dashboard may use: ours from the family tables, others from
+//! `rules/foreign-families.yaml`.
 
 use std::collections::BTreeMap;
 
@@ -41,7 +42,8 @@ enum ForeignValues {
 }
 
 impl KnownMetrics {
-    /// The metrics of this checkout: the tables of all programs, and the list of metrics of other projects.
+    /// The metrics of this checkout: the tables of all programs, and the list of metrics of other
+    /// projects.
     ///
     /// # Errors
     /// When the list cannot be read.
@@ -58,11 +60,16 @@ impl KnownMetrics {
     #[must_use]
     pub fn with_table(mut self, table: &[&Definition]) -> Self {
         for family in table {
-            let mut labels: BTreeMap<String, Values> = TARGET.iter().map(|label| ((*label).to_owned(), None)).collect();
+            let mut labels: BTreeMap<String, Values> = TARGET
+                .iter()
+                .map(|label| ((*label).to_owned(), None))
+                .collect();
             for label in family.labels {
                 let values = match label.allowed {
                     Allowed::Any => None,
-                    Allowed::OneOf(values) => Some(values.iter().map(|value| (*value).to_owned()).collect()),
+                    Allowed::OneOf(values) => {
+                        Some(values.iter().map(|value| (*value).to_owned()).collect())
+                    }
                 };
                 labels.insert(label.name.to_owned(), values);
             }
@@ -71,7 +78,8 @@ impl KnownMetrics {
                 continue;
             }
             for suffix in ["_sum", "_count"] {
-                self.0.insert(format!("{}{suffix}", family.name), labels.clone());
+                self.0
+                    .insert(format!("{}{suffix}", family.name), labels.clone());
             }
             labels.insert("le".to_owned(), None);
             self.0.insert(format!("{}_bucket", family.name), labels);
@@ -79,12 +87,28 @@ impl KnownMetrics {
         self
     }
 
-    /// Adds the series in which the rules remember their alerts, with the labels that are not those of a single alert.
+    /// Adds the series in which the rules remember their alerts, with the labels that are not those
+    /// of a single alert.
     fn with_recorded(mut self) -> Self {
-        let own = ["alertname", "severity", "alert_group", "alert_id", "alert_state", "alert_subject", "cluster"];
-        let labels: BTreeMap<String, Values> =
-            own.iter().chain(TARGET).map(|name| ((*name).to_owned(), None)).collect();
-        self.0.extend(gjallarhorn_rules::RECORDED.iter().map(|name| ((*name).to_owned(), labels.clone())));
+        let own = [
+            "alertname",
+            "severity",
+            "alert_group",
+            "alert_id",
+            "alert_state",
+            "alert_subject",
+            "cluster",
+        ];
+        let labels: BTreeMap<String, Values> = own
+            .iter()
+            .chain(TARGET)
+            .map(|name| ((*name).to_owned(), None))
+            .collect();
+        self.0.extend(
+            gjallarhorn_rules::RECORDED
+                .iter()
+                .map(|name| ((*name).to_owned(), labels.clone())),
+        );
         self
     }
 
@@ -93,15 +117,24 @@ impl KnownMetrics {
     /// # Errors
     /// When the text is not such a list, or a metric has no origin and version.
     pub fn with_foreign(mut self, text: &str) -> Result<Self> {
-        let foreign: Foreign = yaml_serde::from_str(text).context("read the list of foreign families")?;
+        let foreign: Foreign =
+            yaml_serde::from_str(text).context("read the list of foreign families")?;
         for family in foreign.families {
-            ensure!(!family.from.is_empty() && !family.version.is_empty(), "{} has no origin", family.name);
+            ensure!(
+                !family.from.is_empty() && !family.version.is_empty(),
+                "{} has no origin",
+                family.name
+            );
             let values = |values| match values {
                 ForeignValues::One(value) if value == "any" => None,
                 ForeignValues::One(value) => Some(vec![value]),
                 ForeignValues::Many(values) => Some(values),
             };
-            let labels = family.labels.into_iter().map(|(label, allowed)| (label, values(allowed))).collect();
+            let labels = family
+                .labels
+                .into_iter()
+                .map(|(label, allowed)| (label, values(allowed)))
+                .collect();
             self.0.insert(family.name, labels);
         }
         Ok(self)
@@ -114,22 +147,39 @@ impl KnownMetrics {
             Ok(query) => query,
             Err(error) => return vec![format!("{place}: not PromQL: {error}")],
         };
-        let mut findings: Vec<String> = query.selectors.iter().flat_map(|one| self.check_selector(one)).collect();
+        let mut findings: Vec<String> = query
+            .selectors
+            .iter()
+            .flat_map(|one| self.check_selector(one))
+            .collect();
         let known = self.labels_of(&query);
         let unknown = query.labels.iter().filter(|label| !known.contains(label));
-        findings.extend(unknown.map(|label| format!("no metric in the expression has a label `{label}`")));
-        findings.into_iter().map(|finding| format!("{place}: {finding}")).collect()
+        findings.extend(
+            unknown.map(|label| format!("no metric in the expression has a label `{label}`")),
+        );
+        findings
+            .into_iter()
+            .map(|finding| format!("{place}: {finding}"))
+            .collect()
     }
 
     /// The possible labels of the expression's result.
     #[must_use]
     pub fn alert_labels(&self, text: &str) -> Vec<String> {
-        Query::parse(text).map(|query| self.labels_of(&query).into_iter().cloned().collect()).unwrap_or_default()
+        Query::parse(text)
+            .map(|query| self.labels_of(&query).into_iter().cloned().collect())
+            .unwrap_or_default()
     }
 
     fn labels_of<'a>(&'a self, query: &'a Query) -> Vec<&'a String> {
-        let families = query.selectors.iter().filter_map(|one| self.0.get(&one.family));
-        families.flat_map(BTreeMap::keys).chain(&query.made).collect()
+        let families = query
+            .selectors
+            .iter()
+            .filter_map(|one| self.0.get(&one.family));
+        families
+            .flat_map(BTreeMap::keys)
+            .chain(&query.made)
+            .collect()
     }
 
     fn check_selector(&self, selector: &Selector) -> Vec<String> {
@@ -137,24 +187,35 @@ impl KnownMetrics {
             return vec![format!("unknown metric `{}`", selector.family)];
         };
         let check = |one: &Match| match labels.get(&one.label) {
-            None => Some(format!("`{}` has no label `{}`", selector.family, one.label)),
+            None => Some(format!(
+                "`{}` has no label `{}`",
+                selector.family, one.label
+            )),
             Some(None) => None,
-            Some(Some(allowed)) => unknown_value(one, allowed)
-                .map(|value| format!("`{}` of `{}` is never {value:?}", one.label, selector.family)),
+            Some(Some(allowed)) => unknown_value(one, allowed).map(|value| {
+                format!(
+                    "`{}` of `{}` is never {value:?}",
+                    one.label, selector.family
+                )
+            }),
         };
         selector.matches.iter().filter_map(check).collect()
     }
 }
 
-/// The first value of a matcher that the label never has. A pattern may only be a list of values like `a|b`, so that every
-/// value in it can be checked.
+/// The first value of a matcher that the label never has. A pattern may only be a list of values
+/// like `a|b`, so that every value in it can be checked.
 fn unknown_value(one: &Match, allowed: &[String]) -> Option<String> {
     let known = |value: &&str| allowed.iter().any(|one| one == value);
     match one.compare {
-        Compare::Value => {
-            Some(one.value.as_str()).filter(|value| !value.is_empty() && !known(value)).map(str::to_owned)
-        }
-        Compare::Pattern => one.value.split('|').find(|value| !known(value)).map(str::to_owned),
+        Compare::Value => Some(one.value.as_str())
+            .filter(|value| !value.is_empty() && !known(value))
+            .map(str::to_owned),
+        Compare::Pattern => one
+            .value
+            .split('|')
+            .find(|value| !known(value))
+            .map(str::to_owned),
     }
 }
 
@@ -171,7 +232,12 @@ mod tests {
 
     fn findings(text: &str) -> String {
         let foreign = "families: [{name: up, from: prometheus, version: 1.0.0, labels: {job: any, kind: [a, b]}}]";
-        KnownMetrics::default().with_table(TABLE).with_foreign(foreign).unwrap().check("here", text).join("\n")
+        KnownMetrics::default()
+            .with_table(TABLE)
+            .with_foreign(foreign)
+            .unwrap()
+            .check("here", text)
+            .join("\n")
     }
 
     #[test]
@@ -207,8 +273,14 @@ mod tests {
     #[test]
     fn a_metric_of_another_project_needs_a_version() {
         assert!(
-            KnownMetrics::default().with_foreign("families: [{name: up, from: x, version: '', labels: {}}]").is_err()
+            KnownMetrics::default()
+                .with_foreign("families: [{name: up, from: x, version: '', labels: {}}]")
+                .is_err()
         );
-        assert!(KnownMetrics::default().with_foreign("families: [{name: up, from: x, labels: {}}]").is_err());
+        assert!(
+            KnownMetrics::default()
+                .with_foreign("families: [{name: up, from: x, labels: {}}]")
+                .is_err()
+        );
     }
 }

@@ -5,10 +5,11 @@
 const LINE: usize = 110;
 /// Maximum length of the annotation `summary`, from which the line is made.
 const SUMMARY: usize = 100;
-/// Maximum length of the annotation `over`, to which the router adds a mark, the reason of a delay and the duration.
+/// Maximum length of the annotation `over`, to which the router adds a mark, the reason of a delay
+/// and the duration.
 const OVER: usize = 80;
-/// The end of the annotation `over`. It does not say that the problem is solved, because an alert also ends when a worse one
-/// replaces it.
+/// The end of the annotation `over`. It does not say that the problem is solved, because an alert
+/// also ends when a worse one replaces it.
 const CLEARED: &str = " alert cleared";
 
 /// The first character of a line. The text has the same meaning without it.
@@ -55,7 +56,10 @@ pub fn check_line(alert: &str, line: &str) -> Vec<String> {
 
 /// Adds the alert and the text to each finding.
 fn named(alert: &str, text: &str, findings: Vec<String>) -> Vec<String> {
-    findings.into_iter().map(|finding| format!("{alert}: {finding}: {text:?}")).collect()
+    findings
+        .into_iter()
+        .map(|finding| format!("{alert}: {finding}: {text:?}"))
+        .collect()
 }
 
 /// Checks the length of an annotation, and that it has no mark and no alert name.
@@ -93,10 +97,16 @@ fn shape(text: &str) -> Vec<String> {
     if text.lines().count() != 1 || text.contains("  ") || text.trim() != text {
         findings.push("is not one line, or has extra spaces".to_owned());
     }
-    if ["**", "__", "~~", "`", "](", "||", "<t:"].iter().any(|sign| text.contains(sign)) {
+    if ["**", "__", "~~", "`", "](", "||", "<t:"]
+        .iter()
+        .any(|sign| text.contains(sign))
+    {
         findings.push("has Markdown".to_owned());
     }
-    if ["{{", "[no value]", "%!"].iter().any(|sign| text.contains(sign)) {
+    if ["{{", "[no value]", "%!"]
+        .iter()
+        .any(|sign| text.contains(sign))
+    {
         findings.push("has a template that is not filled in".to_owned());
     }
     findings
@@ -108,9 +118,13 @@ mod tests {
 
     #[test]
     fn a_good_line_has_no_findings() {
-        let line = "odin: pool tank lost a disk (…0003 gone), can lose 1 more. See zpool status tank";
+        let line =
+            "odin: pool tank lost a disk (…0003 gone), can lose 1 more. See zpool status tank";
         assert_eq!(check_summary("ZfsPoolDegraded", line), [""; 0]);
-        assert_eq!(check_line("ZfsPoolDegraded", &format!("🟠 {line}")), [""; 0]);
+        assert_eq!(
+            check_line("ZfsPoolDegraded", &format!("🟠 {line}")),
+            [""; 0]
+        );
     }
 
     #[test]
@@ -139,7 +153,10 @@ mod tests {
     fn the_text_for_the_end_says_only_that_the_alert_cleared() {
         let over = "odin: pool tank, DEGRADED alert cleared";
         assert_eq!(check_over("ZfsPoolDegraded", over), [""; 0]);
-        assert_eq!(check_line("ZfsPoolDegraded", &format!("✅ {over} after 15 min")), [""; 0]);
+        assert_eq!(
+            check_line("ZfsPoolDegraded", &format!("✅ {over} after 15 min")),
+            [""; 0]
+        );
         let long = format!("odin: {} alert cleared", "x".repeat(75));
         for (bad, finding) in [
             (long.as_str(), "at most 80"),

@@ -1,4 +1,5 @@
-//! Checks that alert rules, metrics and notification texts fit together. Each check returns its findings as sentences.
+//! Checks that alert rules, metrics and notification texts fit together. Each check returns its
+//! findings as sentences.
 //!
 //! - [`alerts`]: every alert has its annotations, a runbook and promtool tests.
 //! - [`rules`], [`rule_tests`]: read the rule files and their promtool tests.

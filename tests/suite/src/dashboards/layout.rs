@@ -1,4 +1,5 @@
-//! Checks that the JSON of a dashboard can be read: on a phone, without scrolling sideways, and in old and new versions of Grafana.
+//! Checks that the JSON of a dashboard can be read: on a phone, without scrolling sideways, and in
+//! old and new versions of Grafana.
 
 use serde_json::Value;
 
@@ -7,7 +8,8 @@ use super::reading::settings;
 
 /// The pixels for a table on a phone that is 390 wide.
 const PHONE: u64 = 342;
-/// The pixels of one of the 24 columns in a window that is 1500 wide, and those that a panel needs for its border.
+/// The pixels of one of the 24 columns in a window that is 1500 wide, and those that a panel needs
+/// for its border.
 const COLUMN: u64 = 61;
 const BORDER: u64 = 24;
 /// The verdict and two names.
@@ -22,43 +24,86 @@ pub fn check(dashboard: &Value) -> Vec<String> {
         let place = format!("{}: {}", text(dashboard, "uid"), text(panel, "title"));
         let found = match panel["type"].as_str() {
             Some("table") => table(panel),
-            Some("state-timeline") if panel["fieldConfig"]["defaults"]["color"]["mode"] != "fixed" => {
+            Some("state-timeline")
+                if panel["fieldConfig"]["defaults"]["color"]["mode"] != "fixed" =>
+            {
                 vec!["thresholds replace the states".to_owned()]
             }
             _ => Vec::new(),
         };
-        found.into_iter().map(move |finding| format!("{place}: {finding}"))
+        found
+            .into_iter()
+            .map(move |finding| format!("{place}: {finding}"))
     };
-    list(dashboard, "panels").iter().flat_map(findings).collect()
+    list(dashboard, "panels")
+        .iter()
+        .flat_map(findings)
+        .collect()
 }
 
 fn table(panel: &Value) -> Vec<String> {
     let options = list(panel, "transformations").pop().unwrap_or_default()["options"].clone();
-    let mut names: Vec<_> = options["indexByName"].as_object().into_iter().flatten().collect();
+    let mut names: Vec<_> = options["indexByName"]
+        .as_object()
+        .into_iter()
+        .flatten()
+        .collect();
     names.sort_by_key(|(_, index)| index.as_u64());
-    let columns: Vec<Value> =
-        names.iter().map(|(name, _)| settings(panel, &text(&options["renameByName"], name))).collect();
+    let columns: Vec<Value> = names
+        .iter()
+        .map(|(name, _)| settings(panel, &text(&options["renameByName"], name)))
+        .collect();
     let coloured = |column: &Value| column["custom.cellOptions"]["type"] == "color-background";
     let in_old = |column: &Value| column["custom.displayMode"] == "color-background-solid";
     let room = panel["gridPos"]["w"].as_u64().unwrap_or_default() * COLUMN - BORDER;
-    let (phone, desktop) =
-        (widths(&columns, PHONE).iter().take(FIRST_COLUMNS).sum::<u64>(), widths(&columns, room).iter().sum::<u64>());
+    let (phone, desktop) = (
+        widths(&columns, PHONE)
+            .iter()
+            .take(FIRST_COLUMNS)
+            .sum::<u64>(),
+        widths(&columns, room).iter().sum::<u64>(),
+    );
     let findings = [
-        (columns.iter().any(coloured) && !columns.first().is_some_and(coloured), "the verdict is not first".to_owned()),
-        (columns.iter().any(|column| coloured(column) != in_old(column)), "no colours in Grafana 9.3".to_owned()),
-        (phone > PHONE, format!("the first columns need {phone} of {PHONE} pixels on a phone")),
-        (desktop > room, format!("the columns need {desktop} of {room} pixels")),
+        (
+            columns.iter().any(coloured) && !columns.first().is_some_and(coloured),
+            "the verdict is not first".to_owned(),
+        ),
+        (
+            columns
+                .iter()
+                .any(|column| coloured(column) != in_old(column)),
+            "no colours in Grafana 9.3".to_owned(),
+        ),
+        (
+            phone > PHONE,
+            format!("the first columns need {phone} of {PHONE} pixels on a phone"),
+        ),
+        (
+            desktop > room,
+            format!("the columns need {desktop} of {room} pixels"),
+        ),
     ];
-    findings.into_iter().filter_map(|(found, finding)| found.then_some(finding)).collect()
+    findings
+        .into_iter()
+        .filter_map(|(found, finding)| found.then_some(finding))
+        .collect()
 }
 
-/// Columns without a width get equal parts of the room that is left, but no less than their minimum.
+/// Columns without a width get equal parts of the room that is left, but no less than their
+/// minimum.
 fn widths(columns: &[Value], room: u64) -> Vec<u64> {
     let fixed = |column: &Value| column["custom.width"].as_u64();
-    let others = columns.iter().filter(|column| fixed(column).is_none()).count().max(1) as u64;
+    let others = columns
+        .iter()
+        .filter(|column| fixed(column).is_none())
+        .count()
+        .max(1) as u64;
     let part = room.saturating_sub(columns.iter().filter_map(fixed).sum()) / others;
     let least = |column: &Value| column["custom.minWidth"].as_u64().unwrap_or(DEFAULT_WIDTH);
-    columns.iter().map(|column| fixed(column).unwrap_or_else(|| part.max(least(column)))).collect()
+    columns
+        .iter()
+        .map(|column| fixed(column).unwrap_or_else(|| part.max(least(column))))
+        .collect()
 }
 
 #[cfg(test)]

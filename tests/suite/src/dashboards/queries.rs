@@ -1,4 +1,5 @@
-//! The queries in the JSON of a dashboard. Its variables are filled in as if "All" was selected for each.
+//! The queries in the JSON of a dashboard. Its variables are filled in as if "All" was selected for
+//! each.
 
 use serde_json::Value;
 
@@ -18,7 +19,10 @@ pub struct PanelQuery {
 /// The queries of all panels.
 #[must_use]
 pub fn panels(dashboard: &Value) -> Vec<PanelQuery> {
-    list(dashboard, "panels").iter().flat_map(in_panel).collect()
+    list(dashboard, "panels")
+        .iter()
+        .flat_map(in_panel)
+        .collect()
 }
 
 /// The queries of one panel.
@@ -30,7 +34,12 @@ pub fn in_panel(panel: &Value) -> Vec<PanelQuery> {
         .map_or(15, |minutes| minutes * 60);
     let query = |target: &Value| {
         let raw = text(target, "expr");
-        PanelQuery { place: text(panel, "title"), expr: filled(&raw, step), raw, legend: text(target, "legendFormat") }
+        PanelQuery {
+            place: text(panel, "title"),
+            expr: filled(&raw, step),
+            raw,
+            legend: text(target, "legendFormat"),
+        }
     };
     list(panel, "targets").iter().map(query).collect()
 }
@@ -40,11 +49,22 @@ pub fn in_panel(panel: &Value) -> Vec<PanelQuery> {
 pub fn variables(dashboard: &Value) -> Vec<PanelQuery> {
     let query = |variable: &Value| {
         let raw = text(variable, "definition");
-        let (selector, label) = raw.strip_prefix("label_values(")?.strip_suffix(')')?.rsplit_once(", ")?;
+        let (selector, label) = raw
+            .strip_prefix("label_values(")?
+            .strip_suffix(')')?
+            .rsplit_once(", ")?;
         let expr = filled(&format!("group by ({label}) ({selector})"), 15);
-        Some(PanelQuery { place: text(variable, "name"), raw: raw.clone(), expr, legend: String::new() })
+        Some(PanelQuery {
+            place: text(variable, "name"),
+            raw: raw.clone(),
+            expr,
+            legend: String::new(),
+        })
     };
-    list(&dashboard["templating"], "list").iter().filter_map(query).collect()
+    list(&dashboard["templating"], "list")
+        .iter()
+        .filter_map(query)
+        .collect()
 }
 
 pub(super) fn list(value: &Value, key: &str) -> Vec<Value> {
@@ -55,14 +75,21 @@ pub(super) fn text(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_default().to_owned()
 }
 
-/// Fills in Grafana's variables: for the last six hours with a point every `step` seconds, with "All" selected, and with the default
-/// scrape interval of a data source.
+/// Fills in Grafana's variables: for the last six hours with a point every `step` seconds, with
+/// "All" selected, and with the default scrape interval of a data source.
 fn filled(raw: &str, step: u64) -> String {
-    let times = [("$__rate_interval", (step + 15).max(60)), ("$__interval", step), ("$__range", 6 * 3600)];
-    let mut text =
-        times.iter().fold(raw.to_owned(), |text, (name, seconds)| text.replace(name, &format!("{seconds}s")));
+    let times = [
+        ("$__rate_interval", (step + 15).max(60)),
+        ("$__interval", step),
+        ("$__range", 6 * 3600),
+    ];
+    let mut text = times.iter().fold(raw.to_owned(), |text, (name, seconds)| {
+        text.replace(name, &format!("{seconds}s"))
+    });
     while let Some(at) = text.find("~\"$") {
-        let end = text[at + 2..].find('"').map_or(text.len(), |length| at + 2 + length);
+        let end = text[at + 2..]
+            .find('"')
+            .map_or(text.len(), |length| at + 2 + length);
         text.replace_range(at + 2..end, ".*");
     }
     text
@@ -84,6 +111,9 @@ mod tests {
         assert_eq!((found.len(), found[0].place.as_str()), (1, "Errors"));
         assert_eq!(found[0].expr, "rate(a_total{job=~\".*\",b=\"c\"}[315s])");
         let found = variables(&dashboard);
-        assert_eq!((found.len(), found[0].expr.as_str()), (1, "group by (pool) (a{job=~\".*\"})"));
+        assert_eq!(
+            (found.len(), found[0].expr.as_str()),
+            (1, "group by (pool) (a{job=~\".*\"})")
+        );
     }
 }

@@ -33,11 +33,13 @@ pub(super) fn value(sample: &Sample, minute: u32) -> Option<f64> {
         {
             None
         }
-        family => Some(changed(sample, family, minute).unwrap_or(if sample.value.is_nan() {
-            seconds(minute)
-        } else {
-            sample.value
-        })),
+        family => Some(
+            changed(sample, family, minute).unwrap_or(if sample.value.is_nan() {
+                seconds(minute)
+            } else {
+                sample.value
+            }),
+        ),
     }
 }
 
@@ -55,17 +57,29 @@ fn host(sample: &Sample, family: &str, minute: u32) -> Option<f64> {
     match family {
         "node_time_seconds" => Some(seconds(minute)),
         // It moves by a second whenever the clock is trimmed.
-        "node_boot_time_seconds" => Some(seconds(booted(sample.host, minute)) + f64::from(minute / 30 % 2)),
+        "node_boot_time_seconds" => {
+            Some(seconds(booted(sample.host, minute)) + f64::from(minute / 30 % 2))
+        }
         // Images collect for a week, and are deleted.
-        "node_filesystem_avail_bytes" => Some(sample.value - f64::from(minute / HOUR % (7 * 24)) * 30e6),
+        "node_filesystem_avail_bytes" => {
+            Some(sample.value - f64::from(minute / HOUR % (7 * 24)) * 30e6)
+        }
         "node_hwmon_temp_celsius" if is_night => Some(76.0),
         "node_memory_MemAvailable_bytes" if is_night => Some(sample.value / 5.0),
         "node_network_speed_bytes" if since_boot < 2 => Some(-125_000.0),
         "node_timex_sync_status" if since_boot < 6 => Some(0.0),
         "node_timex_maxerror_seconds" if since_boot < 6 => Some(16.0),
-        "node_edac_correctable_errors_total" if sample.host == "odin" && minute > 5 * DAY => Some(2.0),
-        "node_systemd_unit_state" if sample.has("name", "fwupd-refresh.service") && minute > 2 * DAY => Some(1.0),
-        "alertmanager_notifications_failed_total" => Some(f64::from(u8::from(minute > 3 * DAY + 4 * HOUR))),
+        "node_edac_correctable_errors_total" if sample.host == "odin" && minute > 5 * DAY => {
+            Some(2.0)
+        }
+        "node_systemd_unit_state"
+            if sample.has("name", "fwupd-refresh.service") && minute > 2 * DAY =>
+        {
+            Some(1.0)
+        }
+        "alertmanager_notifications_failed_total" => {
+            Some(f64::from(u8::from(minute > 3 * DAY + 4 * HOUR)))
+        }
         _ => None,
     }
 }
@@ -73,27 +87,39 @@ fn host(sample: &Sample, family: &str, minute: u32) -> Option<f64> {
 fn kubernetes(sample: &Sample, family: &str, minute: u32) -> Option<f64> {
     // A job at 02:00 that takes 20 minutes.
     let last = |hour: u32, length: u32| {
-        seconds((minute + DAY - hour * HOUR - length) / DAY * DAY) + seconds(hour * HOUR + length) - seconds(DAY)
+        seconds((minute + DAY - hour * HOUR - length) / DAY * DAY) + seconds(hour * HOUR + length)
+            - seconds(DAY)
     };
     let is_updated = (6 * DAY + 13 * HOUR..6 * DAY + 13 * HOUR + 9).contains(&minute);
     let zero_while = |condition: bool| condition.then_some(0.0);
     match family {
         "kube_cronjob_status_last_schedule_time" => Some(last(2, 0)),
         "kube_cronjob_status_last_successful_time" => Some(last(2, 20)),
-        "kube_deployment_status_replicas_available" => zero_while(is_updated && sample.has("deployment", "cloud")),
+        "kube_deployment_status_replicas_available" => {
+            zero_while(is_updated && sample.has("deployment", "cloud"))
+        }
         "kube_statefulset_status_replicas_ready" => {
             zero_while(downtime("odin", minute) || downtime("odin", minute.saturating_sub(3)))
         }
-        "kube_node_status_condition" if sample.has("condition", "Ready") && sample.has("status", "true") => {
+        "kube_node_status_condition"
+            if sample.has("condition", "Ready") && sample.has("status", "true") =>
+        {
             let is_of = |host: &&str| sample.has("node", host);
-            ["odin", "pi-1", "pi-2"].iter().find(|host| is_of(host)).and_then(|host| zero_while(downtime(host, minute)))
+            ["odin", "pi-1", "pi-2"]
+                .iter()
+                .find(|host| is_of(host))
+                .and_then(|host| zero_while(downtime(host, minute)))
         }
-        "kube_pod_container_status_restarts_total" => {
-            Some(f64::from(u8::from(minute > 4 * DAY && sample.has("pod", "db-0"))))
-        }
+        "kube_pod_container_status_restarts_total" => Some(f64::from(u8::from(
+            minute > 4 * DAY && sample.has("pod", "db-0"),
+        ))),
         "certmanager_certificate_renewal_timestamp_seconds" => Some(seconds(renewal(minute))),
-        "certmanager_certificate_expiration_timestamp_seconds" => Some(seconds(renewal(minute) + 30 * DAY)),
-        "coredns_dns_responses_total" if sample.has("rcode", "SERVFAIL") => Some(f64::from(minute / DAY * 90)),
+        "certmanager_certificate_expiration_timestamp_seconds" => {
+            Some(seconds(renewal(minute) + 30 * DAY))
+        }
+        "coredns_dns_responses_total" if sample.has("rcode", "SERVFAIL") => {
+            Some(f64::from(minute / DAY * 90))
+        }
         "coredns_dns_responses_total" => Some(f64::from(minute) * 60.0),
         _ => None,
     }
@@ -102,7 +128,11 @@ fn kubernetes(sample: &Sample, family: &str, minute: u32) -> Option<f64> {
 /// When the certificates are renewed next. It took an hour, because the provider had a problem.
 fn renewal(minute: u32) -> u32 {
     let first = 6 * DAY + 12 * HOUR;
-    if minute < first + HOUR { first } else { first + 60 * DAY }
+    if minute < first + HOUR {
+        first
+    } else {
+        first + 60 * DAY
+    }
 }
 
 /// The datastore, and what the other voters see while one of them restarts.
@@ -110,7 +140,9 @@ fn cluster(sample: &Sample, family: &str, minute: u32) -> Option<f64> {
     if family == "quorum_raft_last_index" {
         return Some(sample.value + f64::from(minute) * 6.0);
     }
-    let down = ["pi-1", "pi-2"].into_iter().find(|host| downtime(host, minute))?;
+    let down = ["pi-1", "pi-2"]
+        .into_iter()
+        .find(|host| downtime(host, minute))?;
     match family {
         "quorum_voters_online" | "quorum_voters_effective" => Some(2.0),
         "quorum_margin" | "quorum_failures_tolerable" | "quorum_ha" => Some(0.0),
@@ -123,25 +155,33 @@ fn house(sample: &Sample, family: &str, minute: u32) -> Option<f64> {
     let nightly = minute % DAY;
     // The provider renews the connection each night.
     let is_offline = (4 * HOUR..4 * HOUR + 3).contains(&nightly);
-    let backup = f64::from((minute + DAY - 3 * HOUR) / DAY) * seconds(DAY) + seconds(3 * HOUR) - seconds(DAY);
+    let backup = f64::from((minute + DAY - 3 * HOUR) / DAY) * seconds(DAY) + seconds(3 * HOUR)
+        - seconds(DAY);
     match family {
         "house_probe_success" if is_offline && !sample.has("layer", "gateway") => Some(0.0),
         "backup_last_success_timestamp_seconds" => Some(backup),
         "backup_deadline_timestamp_seconds" => Some(backup + seconds(DAY + HOUR)),
-        "zfs_pool_last_scrub_completed_timestamp_seconds" => {
-            Some(if minute < 10 * DAY { -seconds(20 * DAY) } else { seconds(10 * DAY) })
-        }
+        "zfs_pool_last_scrub_completed_timestamp_seconds" => Some(if minute < 10 * DAY {
+            -seconds(20 * DAY)
+        } else {
+            seconds(10 * DAY)
+        }),
         _ => None,
     }
 }
 
 fn downtime(host: &str, minute: u32) -> bool {
-    REBOOTS.iter().any(|(name, from, length)| *name == host && (*from..from + length).contains(&minute))
+    REBOOTS
+        .iter()
+        .any(|(name, from, length)| *name == host && (*from..from + length).contains(&minute))
 }
 
 /// The minute of the last start; 0 if it runs since before the fortnight.
 fn booted(host: &str, minute: u32) -> u32 {
-    let starts = REBOOTS.iter().filter(|(name, ..)| *name == host).map(|(_, from, length)| from + length);
+    let starts = REBOOTS
+        .iter()
+        .filter(|(name, ..)| *name == host)
+        .map(|(_, from, length)| from + length);
     starts.filter(|start| *start <= minute).max().unwrap_or(0)
 }
 

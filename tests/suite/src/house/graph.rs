@@ -23,13 +23,17 @@ pub struct Graph {
     pub packages: Vec<Package>,
 }
 
-/// Which of our crates may depend on which, as in the picture in `ARCHITECTURE.md`. `rig` may only be used in tests.
+/// Which of our crates may depend on which, as in the picture in `ARCHITECTURE.md`. `rig` may only
+/// be used in tests.
 const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("gjallarhorn-metrics", &[]),
     ("gjallarhorn-text", &[]),
     ("gjallarhorn-engine", &["gjallarhorn-text"]),
     ("gjallarhorn-client", &[]),
-    ("gjallarhorn-service", &["gjallarhorn-metrics", "gjallarhorn-text"]),
+    (
+        "gjallarhorn-service",
+        &["gjallarhorn-metrics", "gjallarhorn-text"],
+    ),
     ("gjallarhorn-host", &["gjallarhorn-service"]),
     ("gjallarhorn-release", &["gjallarhorn-service"]),
     ("gjallarhorn-rules", &["gjallarhorn-text"]),
@@ -71,8 +75,14 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "gjallarhorn-client",
         ],
     ),
-    ("gjallarhorn-xtask", &["gjallarhorn-engine", "gjallarhorn-rules"]),
-    ("gjallarhorn-benches", &["gjallarhorn-engine", "gjallarhorn-metrics"]),
+    (
+        "gjallarhorn-xtask",
+        &["gjallarhorn-engine", "gjallarhorn-rules"],
+    ),
+    (
+        "gjallarhorn-benches",
+        &["gjallarhorn-engine", "gjallarhorn-metrics"],
+    ),
     ("gjallarhorn-rig", &[]),
     ("gjallarhorn-rig-firmware", &[]),
 ];
@@ -91,7 +101,11 @@ impl Graph {
     /// When cargo cannot read the manifests.
     pub fn of_checkout() -> Result<Self> {
         let manifest = gjallarhorn_rig::place::checkout().join("Cargo.toml");
-        let metadata = MetadataCommand::new().manifest_path(manifest).no_deps().exec().context("ask cargo")?;
+        let metadata = MetadataCommand::new()
+            .manifest_path(manifest)
+            .no_deps()
+            .exec()
+            .context("ask cargo")?;
         let package = |package: &cargo_metadata::Package| {
             let names = |in_tests: bool| {
                 let all = package.dependencies.iter();
@@ -99,9 +113,15 @@ impl Graph {
                     .map(|one| one.name.clone())
                     .collect()
             };
-            Package { name: package.name.to_string(), uses: names(false), tests_use: names(true) }
+            Package {
+                name: package.name.to_string(),
+                uses: names(false),
+                tests_use: names(true),
+            }
         };
-        Ok(Self { packages: metadata.packages.iter().map(package).collect() })
+        Ok(Self {
+            packages: metadata.packages.iter().map(package).collect(),
+        })
     }
 
     /// Dependencies that are not allowed, and crates of ours that are not in the list.
@@ -109,22 +129,42 @@ impl Graph {
     pub fn forbidden_dependencies(&self) -> Vec<String> {
         let ours: BTreeSet<&str> = self.packages.iter().map(|one| one.name.as_str()).collect();
         let mut findings = Vec::new();
-        for package in self.packages.iter().filter(|one| ![SUITE, FUZZ].contains(&one.name.as_str())) {
+        for package in self
+            .packages
+            .iter()
+            .filter(|one| ![SUITE, FUZZ].contains(&one.name.as_str()))
+        {
             let name = &package.name;
-            let Some((_, allowed)) = ALLOWED_DEPENDENCIES.iter().find(|(from, _)| matches(from, name)) else {
+            let Some((_, allowed)) = ALLOWED_DEPENDENCIES
+                .iter()
+                .find(|(from, _)| matches(from, name))
+            else {
                 findings.push(format!("{name} is not in the list of allowed dependencies"));
                 continue;
             };
-            let forbidden = |to: &&String| ours.contains(to.as_str()) && !allowed.iter().any(|one| matches(one, to));
-            findings.extend(package.uses.iter().filter(forbidden).map(|to| format!("{name} must not use {to}")));
-            let in_tests = package.tests_use.iter().filter(forbidden).filter(|to| *to != RIG);
+            let forbidden = |to: &&String| {
+                ours.contains(to.as_str()) && !allowed.iter().any(|one| matches(one, to))
+            };
+            findings.extend(
+                package
+                    .uses
+                    .iter()
+                    .filter(forbidden)
+                    .map(|to| format!("{name} must not use {to}")),
+            );
+            let in_tests = package
+                .tests_use
+                .iter()
+                .filter(forbidden)
+                .filter(|to| *to != RIG);
             findings.extend(in_tests.map(|to| format!("the tests of {name} must not use {to}")));
         }
         findings
     }
 }
 
-/// Whether an entry of [`ALLOWED_DEPENDENCIES`] is for this crate: by its name, or by the prefix of all roles.
+/// Whether an entry of [`ALLOWED_DEPENDENCIES`] is for this crate: by its name, or by the prefix of
+/// all roles.
 fn matches(entry: &str, name: &str) -> bool {
     entry == name || (entry == ROLE && name.starts_with(ROLE))
 }
@@ -135,7 +175,11 @@ mod tests {
 
     fn ours(name: &str, uses: &[&str], tests_use: &[&str]) -> Package {
         let set = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
-        Package { name: name.into(), uses: set(uses), tests_use: set(tests_use) }
+        Package {
+            name: name.into(),
+            uses: set(uses),
+            tests_use: set(tests_use),
+        }
     }
 
     fn graph(packages: Vec<Package>) -> Graph {
@@ -148,18 +192,35 @@ mod tests {
             ours("gjallarhorn-metrics", &[], &[]),
             ours("gjallarhorn-engine", &["gjallarhorn-metrics", "serde"], &[]),
         ];
-        assert_eq!(graph(packages).forbidden_dependencies(), ["gjallarhorn-engine must not use gjallarhorn-metrics"]);
+        assert_eq!(
+            graph(packages).forbidden_dependencies(),
+            ["gjallarhorn-engine must not use gjallarhorn-metrics"]
+        );
     }
 
     #[test]
     fn only_tests_may_use_the_rig() {
         let rig = ours(RIG, &[], &[]);
-        assert!(graph(vec![rig.clone(), ours("gjallarhorn-client", &[], &[RIG])]).forbidden_dependencies().is_empty());
-        assert_eq!(graph(vec![rig, ours("gjallarhorn-client", &[RIG], &[])]).forbidden_dependencies().len(), 1);
+        assert!(
+            graph(vec![rig.clone(), ours("gjallarhorn-client", &[], &[RIG])])
+                .forbidden_dependencies()
+                .is_empty()
+        );
+        assert_eq!(
+            graph(vec![rig, ours("gjallarhorn-client", &[RIG], &[])])
+                .forbidden_dependencies()
+                .len(),
+            1
+        );
     }
 
     #[test]
     fn a_crate_that_is_not_in_the_list_is_found() {
-        assert_eq!(graph(vec![ours("gjallarhorn-extra", &[], &[])]).forbidden_dependencies().len(), 1);
+        assert_eq!(
+            graph(vec![ours("gjallarhorn-extra", &[], &[])])
+                .forbidden_dependencies()
+                .len(),
+            1
+        );
     }
 }

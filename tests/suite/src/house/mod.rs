@@ -1,5 +1,5 @@
-//! Rules for the sources of the project: dependencies between crates, and the commands and paths in documents.
-//! Each check returns its findings as sentences.
+//! Rules for the sources of the project: dependencies between crates, and the commands and paths in
+//! documents. Each check returns its findings as sentences.
 
 pub mod architecture;
 pub mod commands;

@@ -54,7 +54,8 @@ pub(super) const fn voter_down(on: On) -> [Expectation; 8] {
 
 pub(super) const VOTER_DOWN: &[Expectation] = &voter_down(All);
 pub(super) const VOTER_DOWN_ON_UNAFFECTED: &[Expectation] = &voter_down(Unaffected);
-pub(super) const PEER_DOWN: &[Expectation] = &[All.sample("quorum_peer_up", &["peer=\"{affected}\""], 0.0)];
+pub(super) const PEER_DOWN: &[Expectation] =
+    &[All.sample("quorum_peer_up", &["peer=\"{affected}\""], 0.0)];
 
 pub(super) const VOTER_REPLACED: &[Expectation] = &[
     Unaffected.sample("quorum_ha", &[], 1.0),
@@ -76,7 +77,8 @@ pub(super) const DISK_FULL: &[Expectation] = &[
     Affected.sample("quorum_store_writable", &[], 0.0),
 ];
 
-/// The voter answers like a healthy one, but may stay behind. If it does, "cannot tell" becomes "no" after half a minute.
+/// The voter answers like a healthy one, but may stay behind. If it does, "cannot tell" becomes
+/// "no" after half a minute.
 pub(super) const MAY_STAY_BEHIND: &[Expectation] = &[
     All.not("quorum_safe_to_change", 1.0),
     All.sample("quorum_voters_online", &[], 3.0),
@@ -114,7 +116,8 @@ pub(super) const MEMBER_REMOVED: &[Expectation] = &[
 ];
 
 /// dqlite has set the corrupt file aside and copied the entries from the others.
-pub(super) const CORRUPT_SEGMENT: &[Expectation] = &[Affected.sample("quorum_store_corrupt_files", &[], 1.0)];
+pub(super) const CORRUPT_SEGMENT: &[Expectation] =
+    &[Affected.sample("quorum_store_corrupt_files", &[], 1.0)];
 
 pub(super) const MISSING_MEMBER: &[Expectation] = &[
     All.sample("quorum_members", &["role=\"spare\""], 1.0),

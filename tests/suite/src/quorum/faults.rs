@@ -1,7 +1,7 @@
 //! The faults that a test can cause on a healthy cluster.
 //!
-//! A function returns when the cluster itself has reacted: roles are adjusted, a leader is elected. It does not wait
-//! for the exporters.
+//! A function returns when the cluster itself has reacted: roles are adjusted, a leader is elected.
+//! It does not wait for the exporters.
 
 use std::time::Duration;
 
@@ -58,7 +58,9 @@ pub(super) fn voter_is_replaced(cluster: &mut Cluster) -> Result<Affected> {
     let voter = follower(cluster)?;
     cluster.node(voter)?.kill()?;
     let failed = address(cluster, voter)?;
-    cluster.wait_for_roles(|members| voters(members) == 3 && role(members, &failed) != Some(Role::Voter))?;
+    cluster.wait_for_roles(|members| {
+        voters(members) == 3 && role(members, &failed) != Some(Role::Voter)
+    })?;
     Ok(vec![voter])
 }
 
@@ -76,7 +78,9 @@ pub(super) fn network_is_partitioned(cluster: &mut Cluster) -> Result<Affected> 
     let standby = node_with_role(cluster, Role::StandBy)?;
     cluster.split(&[voter, standby])?;
     let failed = address(cluster, voter)?;
-    cluster.wait_for_roles(|members| voters(members) == 3 && role(members, &failed) != Some(Role::Voter))?;
+    cluster.wait_for_roles(|members| {
+        voters(members) == 3 && role(members, &failed) != Some(Role::Voter)
+    })?;
     Ok(vec![voter, standby])
 }
 
@@ -98,13 +102,15 @@ pub fn disk_fills(cluster: &mut Cluster) -> Result<Affected> {
     Ok(vec![voter])
 }
 
-/// Frees the disks again. With libdqlite 1.11.1 that is not enough: the voter continues to write, but stays behind
-/// until it is restarted.
+/// Frees the disks again. With libdqlite 1.11.1 that is not enough: the voter continues to write,
+/// but stays behind until it is restarted.
 ///
 /// # Errors
 /// When a disk was not filled.
 pub fn disk_is_freed(cluster: &mut Cluster, affected: &[u8]) -> Result<()> {
-    affected.iter().try_for_each(|number| cluster.node(*number)?.empty_disk())
+    affected
+        .iter()
+        .try_for_each(|number| cluster.node(*number)?.empty_disk())
 }
 
 pub(super) fn disk_is_freed_and_node_restarted(cluster: &mut Cluster) -> Result<Affected> {
@@ -113,7 +119,8 @@ pub(super) fn disk_is_freed_and_node_restarted(cluster: &mut Cluster) -> Result<
     for number in &affected {
         let node = cluster.node(*number)?;
         node.stop()?;
-        // Within one round of probes, an exporter cannot tell whether the disk was full before or after the restart.
+        // Within one round of probes, an exporter cannot tell whether the disk was full before or
+        // after the restart.
         never("nothing is awaited", TWO_ROUNDS, || None::<()>)?;
         node.start()?;
         node.ready()?;
@@ -154,7 +161,8 @@ pub(super) fn certificate_is_replaced(cluster: &mut Cluster) -> Result<Affected>
     Ok(vec![voter])
 }
 
-/// Stops a voter while the others write more than their open segments can store, and starts it again.
+/// Stops a voter while the others write more than their open segments can store, and starts it
+/// again.
 pub(super) fn voter_returns(cluster: &mut Cluster) -> Result<Affected> {
     let voter = follower(cluster)?;
     cluster.node(voter)?.kill()?;
@@ -175,9 +183,15 @@ fn node_with_role(cluster: &Cluster, wanted: Role) -> Result<u8> {
     let found = until("a node of the wanted role", ROLES_TIMEOUT, || {
         let answers = cluster.answers().ok()?;
         let leader = answers.iter().find(|answer| answer.leads())?;
-        let has_role =
-            |node: &&Node| node.address() != leader.asked && role(&leader.members, &node.address()) == Some(wanted);
-        cluster.nodes().iter().rev().find(has_role).map(Node::number)
+        let has_role = |node: &&Node| {
+            node.address() != leader.asked && role(&leader.members, &node.address()) == Some(wanted)
+        };
+        cluster
+            .nodes()
+            .iter()
+            .rev()
+            .find(has_role)
+            .map(Node::number)
     });
     found.with_context(|| format!("{wanted:?}"))
 }
@@ -187,15 +201,21 @@ fn address(cluster: &mut Cluster, number: u8) -> Result<String> {
 }
 
 fn role(members: &[Member], address: &str) -> Option<Role> {
-    members.iter().find(|member| member.address == address).map(|member| member.role)
+    members
+        .iter()
+        .find(|member| member.address == address)
+        .map(|member| member.role)
 }
 
 fn voters(members: &[Member]) -> usize {
-    members.iter().filter(|member| member.role == Role::Voter).count()
+    members
+        .iter()
+        .filter(|member| member.role == Role::Voter)
+        .count()
 }
 
-/// Waits until the roles are those that MicroK8s gives to a cluster of this size, and every node has all members in its
-/// `cluster.yaml`.
+/// Waits until the roles are those that MicroK8s gives to a cluster of this size, and every node
+/// has all members in its `cluster.yaml`.
 ///
 /// # Errors
 /// When that does not happen.
@@ -203,8 +223,15 @@ pub fn wait_until_settled(cluster: &Cluster) -> Result<()> {
     let size = cluster.nodes().len();
     ensure!(size > 1, "a cluster of one");
     let wanted = if size < 3 { (1, 0) } else { (3, size - 3) };
-    let standbys = |members: &[Member]| members.iter().filter(|member| member.role == Role::StandBy).count();
+    let standbys = |members: &[Member]| {
+        members
+            .iter()
+            .filter(|member| member.role == Role::StandBy)
+            .count()
+    };
     cluster.wait_for_roles(|members| (voters(members), standbys(members)) == wanted)?;
     let knows_all = |node: &Node| node.known_members().is_ok_and(|members| members == size);
-    until("all members in each cluster.yaml", ROLES_TIMEOUT, || cluster.nodes().iter().all(knows_all).then_some(()))
+    until("all members in each cluster.yaml", ROLES_TIMEOUT, || {
+        cluster.nodes().iter().all(knows_all).then_some(())
+    })
 }

@@ -1,9 +1,11 @@
-//! Faults on real dqlite clusters: what the exporters must report, and whether a node that is called safe to stop
-//! really is.
+//! Faults on real dqlite clusters: what the exporters must report, and whether a node that is
+//! called safe to stop really is.
 //!
 //! - [`scenarios`]: the list of scenarios. Start here.
-//! - [`faults`]: how each fault is caused. [`expectation`]: one expected sample; `expected`: the samples of each state.
-//! - [`play`]: runs a scenario, with the steps in `scenario_run`. [`safe_to_stop`]: asks the exporters about a node.
+//! - [`faults`]: how each fault is caused. [`expectation`]: one expected sample; `expected`: the
+//!   samples of each state.
+//! - [`play`]: runs a scenario, with the steps in `scenario_run`. [`safe_to_stop`]: asks the
+//!   exporters about a node.
 //! - [`stop_result`]: the result of stopping one node. [`report`]: all results as Markdown.
 //! - [`random`]: random faults, and a real stop after each "yes".
 //! - [`runbook`]: the steps of a runbook, for a test that follows them.

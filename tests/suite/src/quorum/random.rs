@@ -1,8 +1,8 @@
-//! Random faults on a real cluster. After each fault an exporter is asked whether some node is safe to stop. If it says
-//! "yes", the node is stopped, and the cluster must still commit.
+//! Random faults on a real cluster. After each fault an exporter is asked whether some node is safe
+//! to stop. If it says "yes", the node is stopped, and the cluster must still commit.
 //!
-//! The same seed causes the same faults. Their effect also depends on the speed of the machine, so a failing seed fails
-//! again often, but not always.
+//! The same seed causes the same faults. Their effect also depends on the speed of the machine, so
+//! a failing seed fails again often, but not always.
 
 mod datastore;
 mod dqlite;
@@ -28,8 +28,8 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_TRIES: u32 = 45;
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The disk of a dqlite node has 160 MiB, and its log takes 140 MiB after three bursts of writes. The constant writes
-/// would soon fill all disks, and then every answer is "no".
+/// The disk of a dqlite node has 160 MiB, and its log takes 140 MiB after three bursts of writes.
+/// The constant writes would soon fill all disks, and then every answer is "no".
 const MAX_DISTURBANCES: u32 = 3;
 
 /// The result of all steps.
@@ -56,19 +56,26 @@ struct Run<'a, D> {
     history: Vec<String>,
 }
 
-/// Does `steps` steps on clusters that `start` creates. Starts a new cluster after a wrong "yes", and before the log could
-/// fill the disks.
+/// Does `steps` steps on clusters that `start` creates. Starts a new cluster after a wrong "yes",
+/// and before the log could fill the disks.
 ///
 /// # Errors
 /// When a cluster cannot be started, or a fault cannot be caused.
-pub fn play<D: Datastore>(start: impl Fn() -> Result<D>, seed: u64, steps: u32, print: Print<'_>) -> Result<Tally> {
+pub fn play<D: Datastore>(
+    start: impl Fn() -> Result<D>,
+    seed: u64,
+    steps: u32,
+    print: Print<'_>,
+) -> Result<Tally> {
     let mut tally = Tally::default();
     let mut round = 0;
     while tally.steps < steps {
         let mut run = Run::new(start()?, seed, round, print)?;
         while tally.steps < steps && run.disturbances < MAX_DISTURBANCES {
             tally.steps += 1;
-            let Some(commits) = run.step().with_context(|| run.report())? else { continue };
+            let Some(commits) = run.step().with_context(|| run.report())? else {
+                continue;
+            };
             tally.yes += 1;
             if !commits {
                 tally.wrong.push(run.report());
@@ -85,11 +92,20 @@ impl<'a, D: Datastore> Run<'a, D> {
         let size = u8::try_from(cluster.ports().len())?;
         let name = format!("{size} nodes, seed {seed}, cluster {round}");
         let dice = Dice::new(seed.wrapping_mul(1000) + round);
-        Ok(Self { name, print, dice, cluster, size, faults: Vec::new(), disturbances: 0, history: Vec::new() })
+        Ok(Self {
+            name,
+            print,
+            dice,
+            cluster,
+            size,
+            faults: Vec::new(),
+            disturbances: 0,
+            history: Vec::new(),
+        })
     }
 
-    /// Causes or repairs a fault, waits some seconds, and asks about a node. After a "yes" the node is stopped, and the
-    /// result is whether the cluster commits without it.
+    /// Causes or repairs a fault, waits some seconds, and asks about a node. After a "yes" the node
+    /// is stopped, and the result is whether the cluster commits without it.
     fn step(&mut self) -> Result<Option<bool>> {
         self.change()?;
         self.pause(8)?;
@@ -105,15 +121,16 @@ impl<'a, D: Datastore> Run<'a, D> {
             self.repair(node)?;
         } else {
             (self.print)(&self.report());
-            // This shows whether the cluster is stuck, or only slow on a busy machine. The answer is wrong in both cases.
+            // This shows whether the cluster is stuck, or only slow on a busy machine. The answer
+            // is wrong in both cases.
             let later = self.cluster.commits(Duration::from_secs(60))?;
             self.note(format!("it commits within another minute: {later}"));
         }
         Ok(Some(commits))
     }
 
-    /// Causes a fault, repairs one, disturbs the cluster, restarts an exporter, or does nothing. A majority of the nodes stays
-    /// healthy, since the answer is always "no" without one.
+    /// Causes a fault, repairs one, disturbs the cluster, restarts an exporter, or does nothing. A
+    /// majority of the nodes stays healthy, since the answer is always "no" without one.
     fn change(&mut self) -> Result<()> {
         self.start_ended_nodes()?;
         let enough_faults = self.faults.len() >= usize::from((self.size - 1) / 2);
@@ -143,7 +160,11 @@ impl<'a, D: Datastore> Run<'a, D> {
         let other = self.any_node();
         let possible = self.cluster.possible_faults(other);
         let fault = possible[usize::try_from(self.dice.below(possible.len() as u64))?];
-        let fault = if fault == Fault::Blocked(node) { Fault::Killed } else { fault };
+        let fault = if fault == Fault::Blocked(node) {
+            Fault::Killed
+        } else {
+            fault
+        };
         self.note(format!("node {node}: {fault:?}"));
         self.faults.push((node, fault));
         self.cluster.cause(node, fault)
@@ -155,7 +176,8 @@ impl<'a, D: Datastore> Run<'a, D> {
         self.repair(node)
     }
 
-    /// Repairs the faults of a node, and starts it if it is not running. A node whose disk was full is not restarted.
+    /// Repairs the faults of a node, and starts it if it is not running. A node whose disk was full
+    /// is not restarted.
     fn repair(&mut self, node: u8) -> Result<()> {
         for (_, fault) in self.faults.extract_if(.., |(one, _)| *one == node) {
             self.cluster.undo(node, fault)?;
@@ -191,7 +213,9 @@ impl<'a, D: Datastore> Run<'a, D> {
             never("nothing is awaited", RETRY_INTERVAL, || None::<()>)?;
             (answer, sentence) = safe_to_stop::at_port(port, &node)?;
         }
-        self.note(format!("exporter pi-{asked}, asked about {node}: {sentence}"));
+        self.note(format!(
+            "exporter pi-{asked}, asked about {node}: {sentence}"
+        ));
         if let Some(behind) = node_to_restart(&sentence)
             && self.dice.chance(500)
         {
@@ -211,43 +235,72 @@ impl<'a, D: Datastore> Run<'a, D> {
 
     /// Stops a node cleanly, or kills it.
     fn stop(&mut self, node: u8) -> Result<()> {
-        let how = if self.dice.chance(500) { Fault::Killed } else { Fault::Stopped };
+        let how = if self.dice.chance(500) {
+            Fault::Killed
+        } else {
+            Fault::Stopped
+        };
         let runs = self.cluster.process(node)? == Process::Running;
         if runs {
             self.cluster.cause(node, how)?;
         }
-        self.note(format!("node {node}: {how:?} after the yes (it was running: {runs})"));
+        self.note(format!(
+            "node {node}: {how:?} after the yes (it was running: {runs})"
+        ));
         Ok(())
     }
 
     fn is_faulty(&self, node: u8) -> bool {
-        self.faults.iter().any(|(one, fault)| *one == node || *fault == Fault::Blocked(node))
+        self.faults
+            .iter()
+            .any(|(one, fault)| *one == node || *fault == Fault::Blocked(node))
     }
 
     fn any_node(&mut self) -> u8 {
         u8::try_from(self.dice.below(self.size.into())).unwrap_or(0) + 1
     }
 
-    /// Waits for up to `seconds`. Wrong answers come from changes that an exporter has not noticed yet.
+    /// Waits for up to `seconds`. Wrong answers come from changes that an exporter has not noticed
+    /// yet.
     fn pause(&mut self, seconds: u64) -> Result<()> {
-        never("nothing is awaited", Duration::from_millis(self.dice.below(seconds * 1000)), || None::<()>)
+        never(
+            "nothing is awaited",
+            Duration::from_millis(self.dice.below(seconds * 1000)),
+            || None::<()>,
+        )
     }
 
     /// Adds a step to the history, with the time of day in UTC to find it in the logs of the nodes.
     fn note(&mut self, mut line: String) {
         let now = unix_now();
-        line.insert_str(0, &format!("{:02}:{:02}:{:02} ", now / 3600 % 24, now / 60 % 60, now % 60));
+        line.insert_str(
+            0,
+            &format!(
+                "{:02}:{:02}:{:02} ",
+                now / 3600 % 24,
+                now / 60 % 60,
+                now % 60
+            ),
+        );
         (self.print)(&format!("{}: {line}", self.name));
         self.history.push(line);
     }
 
-    /// The last steps, the output of `explain quorum` of each exporter, and the end of each node's log.
+    /// The last steps, the output of `explain quorum` of each exporter, and the end of each node's
+    /// log.
     fn report(&self) -> String {
         let last = last_lines(&self.history.join("\n"));
         let views: Vec<String> = self.cluster.ports().into_iter().map(explain).collect();
         let logs = self.cluster.logs().into_iter().zip(1..);
-        let logs: Vec<String> = logs.map(|(log, node)| format!("log of node {node}\n  {}", last_lines(&log))).collect();
-        format!("{}\n  {last}\n{}\n{}", self.name, views.join("\n"), logs.join("\n"))
+        let logs: Vec<String> = logs
+            .map(|(log, node)| format!("log of node {node}\n  {}", last_lines(&log)))
+            .collect();
+        format!(
+            "{}\n  {last}\n{}\n{}",
+            self.name,
+            views.join("\n"),
+            logs.join("\n")
+        )
     }
 }
 
@@ -259,11 +312,17 @@ fn last_lines(text: &str) -> String {
 /// The node that a sentence of `safe-to-stop` advises to restart.
 fn node_to_restart(sentence: &str) -> Option<u8> {
     let (_, rest) = sentence.split_once("restart MicroK8s on pi-")?;
-    rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
+    rest.split(|letter: char| !letter.is_ascii_digit())
+        .next()?
+        .parse()
+        .ok()
 }
 
 /// The output of `explain quorum` of the exporter at a port.
 pub(super) fn explain(port: u16) -> String {
     let reply = http::get(&format!("http://127.0.0.1:{port}/explain/quorum"));
-    reply.map_or_else(|error| format!("port {port}: {error:#}"), |reply| reply.text())
+    reply.map_or_else(
+        |error| format!("port {port}: {error:#}"),
+        |reply| reply.text(),
+    )
 }

@@ -26,26 +26,39 @@ pub fn steps(page: &str) -> Vec<Step> {
         if line_text.starts_with("```") {
             fenced = !fenced;
         } else if let Some((number, text)) = numbered(line).filter(|_| !fenced) {
-            steps.push(Step { number, text: text.to_owned(), commands: String::new() });
+            steps.push(Step {
+                number,
+                text: text.to_owned(),
+                commands: String::new(),
+            });
         } else if let Some(step) = steps.last_mut() {
-            let into = if fenced { &mut step.commands } else { &mut step.text };
+            let into = if fenced {
+                &mut step.commands
+            } else {
+                &mut step.text
+            };
             into.push_str(if fenced { "" } else { " " });
             into.push_str(line_text);
             into.push_str(if fenced { "\n" } else { "" });
         }
     }
-    steps.iter_mut().for_each(|step| step.text = step.text.trim().to_owned());
+    steps
+        .iter_mut()
+        .for_each(|step| step.text = step.text.trim().to_owned());
     steps
 }
 
-/// The commands that end the alarm NOSPACE of etcd. As in a terminal, the next one runs even if one fails.
+/// The commands that end the alarm NOSPACE of etcd. As in a terminal, the next one runs even if one
+/// fails.
 ///
 /// # Errors
 /// When the runbook cannot be read.
 pub fn end_nospace() -> Result<String> {
     let page = tree::read(&gjallarhorn_rig::place::checkout().join("rules/runbooks/EtcdAlarm.md"))?;
     let commands: String = steps(&page).into_iter().map(|step| step.commands).collect();
-    Ok(format!("set +e\n{commands}etcdctl put check 1 && ! etcdctl alarm list | grep NOSPACE"))
+    Ok(format!(
+        "set +e\n{commands}etcdctl put check 1 && ! etcdctl alarm list | grep NOSPACE"
+    ))
 }
 
 fn numbered(line: &str) -> Option<(u32, &str)> {
@@ -62,9 +75,16 @@ mod tests {
 
     #[test]
     fn steps_are_found_with_their_commands() {
-        let step = |number, text: &str, commands: &str| Step { number, text: text.into(), commands: commands.into() };
+        let step = |number, text: &str, commands: &str| Step {
+            number,
+            text: text.into(),
+            commands: commands.into(),
+        };
         let found = steps(PAGE);
-        assert_eq!(found[0], step(1, "Start it, then wait:", "microk8s start\n"));
+        assert_eq!(
+            found[0],
+            step(1, "Start it, then wait:", "microk8s start\n")
+        );
         assert_eq!(found[1].commands, "ask 1. NODE\nagain\n");
         assert_eq!(found.len(), 2);
     }

@@ -1,12 +1,13 @@
-//! All scenarios: the fault, and what the exporters must report. Read this as the specification of the tests.
+//! All scenarios: the fault, and what the exporters must report. Read this as the specification of
+//! the tests.
 
 use gjallarhorn_rig::dqlite::Cluster;
 
 use super::expectation::{Expectation, On};
 use super::expected::{
-    CORRUPT_SEGMENT, DISK_FULL, HEALTHY_FIVE, HEALTHY_THREE, MAY_STAY_BEHIND, MEMBER_REMOVED, MINORITY, MISSING_MEMBER,
-    ONE_DIRECTION_BLOCKED, PEER_DOWN, QUORUM_LOST, TWO_NODES, VOTER_DOWN, VOTER_DOWN_ON_UNAFFECTED, VOTER_REPLACED,
-    no_leader, peer_failure,
+    CORRUPT_SEGMENT, DISK_FULL, HEALTHY_FIVE, HEALTHY_THREE, MAY_STAY_BEHIND, MEMBER_REMOVED,
+    MINORITY, MISSING_MEMBER, ONE_DIRECTION_BLOCKED, PEER_DOWN, QUORUM_LOST, TWO_NODES, VOTER_DOWN,
+    VOTER_DOWN_ON_UNAFFECTED, VOTER_REPLACED, no_leader, peer_failure,
 };
 use super::faults::{self, Affected};
 
@@ -31,8 +32,8 @@ pub struct Scenario {
     pub commits: bool,
     /// Why `safe-to-stop` may answer "cannot tell"; empty if it may not.
     pub uncertain: &'static str,
-    /// Whether a voter may stay behind. Then no exporter may answer "yes" for another node, and after a restart of the
-    /// voter all must answer "yes" for every node.
+    /// Whether a voter may stay behind. Then no exporter may answer "yes" for another node, and
+    /// after a restart of the voter all must answer "yes" for every node.
     pub may_stay_behind: bool,
     /// Whether the fault may end an affected node. Then the exporters must report that it is down.
     pub may_die: bool,
@@ -178,7 +179,10 @@ pub const SCENARIOS: &[Scenario] = &[
         fault: faults::certificate_is_replaced,
         expected: &[
             VOTER_DOWN_ON_UNAFFECTED,
-            &[peer_failure(On::Unaffected, "tls_untrusted"), no_leader(On::Affected)],
+            &[
+                peer_failure(On::Unaffected, "tls_untrusted"),
+                no_leader(On::Affected),
+            ],
         ],
         alerts: &["QuorumNoTolerance", "HaStatusLies", "VoterDown"],
         uncertain: CUT_OFF,
@@ -195,7 +199,10 @@ pub const SCENARIOS: &[Scenario] = &[
         name: "full disk gets room, and no start",
         fault: faults::disk_fills,
         expected: &[DISK_FULL],
-        next: Some(NextStep { action: faults::disk_is_freed, expected: &[MAY_STAY_BEHIND] }),
+        next: Some(NextStep {
+            action: faults::disk_is_freed,
+            expected: &[MAY_STAY_BEHIND],
+        }),
         uncertain: "with an older dqlite a voter whose disk was full may stay behind until it is restarted",
         may_stay_behind: true,
         ..DEFAULT

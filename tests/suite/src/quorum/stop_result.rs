@@ -1,5 +1,5 @@
-//! The result of stopping one node: what the exporters answered before, whether the cluster still commits, and whether
-//! an answer was wrong.
+//! The result of stopping one node: what the exporters answered before, whether the cluster still
+//! commits, and whether an answer was wrong.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -53,41 +53,56 @@ pub struct StopResult {
     pub scenario: &'static str,
     /// The name of the node.
     pub node: String,
-    /// Its role before the stop: `leader`, `voter`, `standby`, `spare` or `no member`, and whether the fault affected
-    /// it.
+    /// Its role before the stop: `leader`, `voter`, `standby`, `spare` or `no member`, and whether
+    /// the fault affected it.
     pub role: String,
     /// The answers by host.
     pub answers: BTreeMap<String, SafeToStop>,
     /// Whether the cluster commits after the node was stopped cleanly.
     pub commits: bool,
-    /// Whether it commits after the node was killed. This is tested only if an exporter said "no", but the cluster
-    /// still commits.
+    /// Whether it commits after the node was killed. This is tested only if an exporter said "no",
+    /// but the cluster still commits.
     pub commits_after_crash: Option<bool>,
 }
 
 impl StopResult {
-    /// The wrong answers. "Yes" is wrong if the cluster stops. "No" is wrong if it continues even after a crash; after
-    /// a clean stop it may continue because the leader handed over its role. "Cannot tell" is wrong unless `uncertain`
-    /// names a reason.
+    /// The wrong answers. "Yes" is wrong if the cluster stops. "No" is wrong if it continues even
+    /// after a crash; after a clean stop it may continue because the leader handed over its role.
+    /// "Cannot tell" is wrong unless `uncertain` names a reason.
     #[must_use]
     pub fn wrong_answers(&self, uncertain: &str) -> Vec<String> {
         let continues = self.commits && self.commits_after_crash.unwrap_or(true);
-        let wrong = self.answers.iter().filter_map(|(host, answer)| match answer {
-            SafeToStop::Yes if !self.commits => Some(format!("{host} says yes, but the cluster no longer commits")),
-            SafeToStop::No if continues => Some(format!("{host} says no, but the cluster continues")),
-            SafeToStop::CannotTell if uncertain.is_empty() => {
-                Some(format!("{host} cannot tell, although everything is known"))
-            }
-            _ => None,
-        });
-        wrong.map(|what| format!("{}, {}: {what}", self.scenario, self.node)).collect()
+        let wrong = self
+            .answers
+            .iter()
+            .filter_map(|(host, answer)| match answer {
+                SafeToStop::Yes if !self.commits => Some(format!(
+                    "{host} says yes, but the cluster no longer commits"
+                )),
+                SafeToStop::No if continues => {
+                    Some(format!("{host} says no, but the cluster continues"))
+                }
+                SafeToStop::CannotTell if uncertain.is_empty() => {
+                    Some(format!("{host} cannot tell, although everything is known"))
+                }
+                _ => None,
+            });
+        wrong
+            .map(|what| format!("{}, {}: {what}", self.scenario, self.node))
+            .collect()
     }
 
     /// An exporter that said "yes", if one did.
     #[must_use]
     pub fn any_yes(&self) -> Option<String> {
-        let (host, _) = self.answers.iter().find(|(_, answer)| **answer == SafeToStop::Yes)?;
-        Some(format!("{}, {}: {host} says yes although a voter may stay behind", self.scenario, self.node))
+        let (host, _) = self
+            .answers
+            .iter()
+            .find(|(_, answer)| **answer == SafeToStop::Yes)?;
+        Some(format!(
+            "{}, {}: {host} says yes although a voter may stay behind",
+            self.scenario, self.node
+        ))
     }
 
     /// The answers as text: `yes`, or `no ×2, cannot tell ×1`.
@@ -136,8 +151,16 @@ impl fmt::Display for StopResult {
 mod tests {
     use super::*;
 
-    fn result(answers: &[SafeToStop], commits: bool, commits_after_crash: Option<bool>) -> StopResult {
-        let answers = answers.iter().enumerate().map(|(number, answer)| (format!("pi-{number}"), *answer)).collect();
+    fn result(
+        answers: &[SafeToStop],
+        commits: bool,
+        commits_after_crash: Option<bool>,
+    ) -> StopResult {
+        let answers = answers
+            .iter()
+            .enumerate()
+            .map(|(number, answer)| (format!("pi-{number}"), *answer))
+            .collect();
         StopResult {
             scenario: "a state",
             node: "pi-1".into(),
@@ -150,21 +173,52 @@ mod tests {
 
     #[test]
     fn a_wrong_yes_and_a_wrong_no_are_found() {
-        assert_eq!(result(&[SafeToStop::Yes, SafeToStop::No], false, None).wrong_answers("").len(), 1);
-        assert_eq!(result(&[SafeToStop::Yes, SafeToStop::No], true, Some(true)).wrong_answers("").len(), 1);
-        assert!(result(&[SafeToStop::Yes], true, None).wrong_answers("").is_empty());
-        assert!(result(&[SafeToStop::No], false, None).wrong_answers("").is_empty());
+        assert_eq!(
+            result(&[SafeToStop::Yes, SafeToStop::No], false, None)
+                .wrong_answers("")
+                .len(),
+            1
+        );
+        assert_eq!(
+            result(&[SafeToStop::Yes, SafeToStop::No], true, Some(true))
+                .wrong_answers("")
+                .len(),
+            1
+        );
+        assert!(
+            result(&[SafeToStop::Yes], true, None)
+                .wrong_answers("")
+                .is_empty()
+        );
+        assert!(
+            result(&[SafeToStop::No], false, None)
+                .wrong_answers("")
+                .is_empty()
+        );
     }
 
     #[test]
     fn a_no_is_right_if_only_a_clean_stop_is_survived() {
-        assert!(result(&[SafeToStop::No], true, Some(false)).wrong_answers("").is_empty());
+        assert!(
+            result(&[SafeToStop::No], true, Some(false))
+                .wrong_answers("")
+                .is_empty()
+        );
     }
 
     #[test]
     fn cannot_tell_needs_a_reason() {
-        assert_eq!(result(&[SafeToStop::CannotTell], true, None).wrong_answers("").len(), 1);
-        assert!(result(&[SafeToStop::CannotTell], true, None).wrong_answers("cut off").is_empty());
+        assert_eq!(
+            result(&[SafeToStop::CannotTell], true, None)
+                .wrong_answers("")
+                .len(),
+            1
+        );
+        assert!(
+            result(&[SafeToStop::CannotTell], true, None)
+                .wrong_answers("cut off")
+                .is_empty()
+        );
     }
 
     #[test]
@@ -174,12 +228,18 @@ mod tests {
                 .any_yes()
                 .is_some_and(|text| text.contains("pi-1"))
         );
-        assert_eq!(result(&[SafeToStop::CannotTell, SafeToStop::No], false, None).any_yes(), None);
+        assert_eq!(
+            result(&[SafeToStop::CannotTell, SafeToStop::No], false, None).any_yes(),
+            None
+        );
     }
 
     #[test]
     fn equal_answers_are_listed_once() {
-        assert_eq!(result(&[SafeToStop::Yes, SafeToStop::Yes], true, None).answers_text(), "yes");
+        assert_eq!(
+            result(&[SafeToStop::Yes, SafeToStop::Yes], true, None).answers_text(),
+            "yes"
+        );
         assert_eq!(
             result(&[SafeToStop::Yes, SafeToStop::CannotTell], true, None).answers_text(),
             "yes ×1, cannot tell ×1"

@@ -2,7 +2,12 @@
 
 use super::*;
 
-fn with(settings: &str, groups: &[&str], input: &[(String, &str)], wanted: &[(&str, &str, &[&str])]) -> Result<()> {
+fn with(
+    settings: &str,
+    groups: &[&str],
+    input: &[(String, &str)],
+    wanted: &[(&str, &str, &[&str])],
+) -> Result<()> {
     let (folder, mut rules) = (temporary()?, of_router(settings)?);
     rules.retain(|name, _| groups.contains(&name.as_str()));
     let file = folder.path().join("rules.yaml");
@@ -16,18 +21,35 @@ fn the_value_at_which_an_alert_clears_moves_with_its_threshold() -> Result<()> {
     // 94.5 %, 95.5 %, 93.5 % and 92.5 % full.
     let input = pool("odin", "tank", "55x19 45x19 65x9 75x9");
     let query = "group(ALERTS{alertname=\"ZfsPoolCapacity\"})";
-    let wanted: [(_, _, &[&str]); 4] =
-        [("34m", query, &[]), ("35m", query, &["{}"]), ("49m", query, &["{}"]), ("50m", query, &[])];
+    let wanted: [(_, _, &[&str]); 4] = [
+        ("34m", query, &[]),
+        ("35m", query, &["{}"]),
+        ("49m", query, &["{}"]),
+        ("50m", query, &[]),
+    ];
     with(TANK_AND_PI, &["gjallarhorn-zfs"], &input, &wanted)
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn a_host_is_found_with_its_domain_and_port_and_no_other_one() -> Result<()> {
-    let hosts =
-        ["pi-3", "pi-3:19134", "PI-3.lan:19134", "pi-30", "api-3", "10.0.0.1:19134", "10.0.0.14:19134", "10x0.0.1"];
-    let firing = ["pi-30", "api-3", "10.0.0.14:19134", "10x0.0.1"].map(|host| format!("{{instance=\"{host}\"}}"));
-    let wanted = ("5m", "group by (instance) (ALERTS)", &firing.each_ref().map(String::as_str)[..]);
+    let hosts = [
+        "pi-3",
+        "pi-3:19134",
+        "PI-3.lan:19134",
+        "pi-30",
+        "api-3",
+        "10.0.0.1:19134",
+        "10.0.0.14:19134",
+        "10x0.0.1",
+    ];
+    let firing = ["pi-30", "api-3", "10.0.0.14:19134", "10x0.0.1"]
+        .map(|host| format!("{{instance=\"{host}\"}}"));
+    let wanted = (
+        "5m",
+        "group by (instance) (ALERTS)",
+        &firing.each_ref().map(String::as_str)[..],
+    );
     with(
         "alerts: {PiThrottled: {hosts: {pi-3: off, 10.0.0.1: off}}}",
         &["gjallarhorn-pi"],
@@ -41,10 +63,27 @@ fn a_host_is_found_with_its_domain_and_port_and_no_other_one() -> Result<()> {
 fn the_settings_of_a_host_and_of_a_pool_add_up() -> Result<()> {
     let settings = "alerts: {ZfsPoolCapacity: {threshold: 80, pools: {tank: 95, 'a.b (c)': off}, \
                     hosts: {odin: {for: 2m, severity: critical, pools: {usb: 50}}}}}";
-    let pools = [("odin", "tank", "75"), ("odin", "usb", "400"), ("odin", "media", "150"), ("odin", "a.b (c)", "75")];
-    let more = [("loki", "tank", "45"), ("loki", "usb", "400"), ("loki", "axb c", "150")];
-    let free: Vec<String> = pools.iter().chain(&more).map(|(.., free)| format!("{free}x20")).collect();
-    let input = pools.iter().chain(&more).zip(&free).flat_map(|((host, name, _), free)| pool(host, name, free));
+    let pools = [
+        ("odin", "tank", "75"),
+        ("odin", "usb", "400"),
+        ("odin", "media", "150"),
+        ("odin", "a.b (c)", "75"),
+    ];
+    let more = [
+        ("loki", "tank", "45"),
+        ("loki", "usb", "400"),
+        ("loki", "axb c", "150"),
+    ];
+    let free: Vec<String> = pools
+        .iter()
+        .chain(&more)
+        .map(|(.., free)| format!("{free}x20"))
+        .collect();
+    let input = pools
+        .iter()
+        .chain(&more)
+        .zip(&free)
+        .flat_map(|((host, name, _), free)| pool(host, name, free));
     let query = "group by (instance, pool, severity) (ALERTS)";
     let all = [
         ("odin", "usb", "critical"),
@@ -52,23 +91,46 @@ fn the_settings_of_a_host_and_of_a_pool_add_up() -> Result<()> {
         ("loki", "tank", "warning"),
         ("loki", "axb c", "warning"),
     ]
-    .map(|(host, pool, severity)| format!("{{instance=\"{host}\",pool=\"{pool}\",severity=\"{severity}\"}}"));
+    .map(|(host, pool, severity)| {
+        format!("{{instance=\"{host}\",pool=\"{pool}\",severity=\"{severity}\"}}")
+    });
     let all = all.each_ref().map(String::as_str);
-    let wanted = [("1m", query, &[][..]), ("14m", query, &all[..2]), ("15m", query, &all)];
-    with(settings, &["gjallarhorn-zfs"], &Vec::from_iter(input), &wanted)
+    let wanted = [
+        ("1m", query, &[][..]),
+        ("14m", query, &all[..2]),
+        ("15m", query, &all),
+    ];
+    with(
+        settings,
+        &["gjallarhorn-zfs"],
+        &Vec::from_iter(input),
+        &wanted,
+    )
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn the_critical_rule_still_takes_over_from_its_warning_if_both_have_one_severity() -> Result<()> {
-    let series = |name: &str| format!("{name}{{job=\"j\",instance=\"odin\",target=\"nas\",item=\"home\"}}");
-    let input =
-        [(series("backup_lost_total"), "0 1x30"), (series("backup_last_success_timestamp_seconds"), "1x9 0x20")];
+    let series =
+        |name: &str| format!("{name}{{job=\"j\",instance=\"odin\",target=\"nas\",item=\"home\"}}");
+    let input = [
+        (series("backup_lost_total"), "0 1x30"),
+        (series("backup_last_success_timestamp_seconds"), "1x9 0x20"),
+    ];
     let query = "group by (severity, default_severity) (ALERTS{alertname=\"BackupLost\"})";
     let wanted: [(_, _, &[&str]); 3] = [
         ("9m", query, &["{severity=\"warning\"}"]),
         ("14m", query, &["{severity=\"warning\"}"]),
-        ("18m", query, &["{severity=\"warning\",default_severity=\"critical\"}"]),
+        (
+            "18m",
+            query,
+            &["{severity=\"warning\",default_severity=\"critical\"}"],
+        ),
     ];
-    with("alerts: {BackupLost: {backups: {nas: {severity: warning}}}}", &["gjallarhorn-backup"], &input, &wanted)
+    with(
+        "alerts: {BackupLost: {backups: {nas: {severity: warning}}}}",
+        &["gjallarhorn-backup"],
+        &input,
+        &wanted,
+    )
 }

@@ -11,14 +11,28 @@ const ODD: [&str; 3] = ["a.b+(c) {{ $x }}", "\"q\" \\d 'ä' `x`", "<<percent>> #
 
 /// Settings in which each alert that can be set has what `setting` returns.
 fn for_all(setting: impl Fn(&Alert) -> Option<Value>) -> Result<String> {
-    let alerts = catalogue()?.alerts.iter().filter(|(_, alert)| alert.fixed.is_none());
-    let alerts: BTreeMap<_, _> = alerts.filter_map(|(name, alert)| Some((name, setting(alert)?))).collect();
-    Ok(format!("house: all\noptional: [all]\nalerts: {}", json!(alerts)))
+    let alerts = catalogue()?
+        .alerts
+        .iter()
+        .filter(|(_, alert)| alert.fixed.is_none());
+    let alerts: BTreeMap<_, _> = alerts
+        .filter_map(|(name, alert)| Some((name, setting(alert)?)))
+        .collect();
+    Ok(format!(
+        "house: all\noptional: [all]\nalerts: {}",
+        json!(alerts)
+    ))
 }
 
 /// Each alert with its number at this position set.
 fn numbers(position: usize, value: fn(&Number) -> f64) -> Result<String> {
-    for_all(|alert| alert.numbers.iter().nth(position).map(|(name, number)| json!({name: value(number)})))
+    for_all(|alert| {
+        alert
+            .numbers
+            .iter()
+            .nth(position)
+            .map(|(name, number)| json!({name: value(number)}))
+    })
 }
 
 /// Each alert with exceptions of every kind that it has.
@@ -41,54 +55,112 @@ fn expression(groups: &Groups, name: &str, severity: &str, is_alerting: bool) ->
         true => rule["alert"] == name,
         false => rule["record"] == "gjallarhorn:check" && rule["labels"]["alertname"] == name,
     };
-    let rules = groups.values().flatten().filter(is_it).filter(|rule| rule["labels"]["severity"] == severity);
+    let rules = groups
+        .values()
+        .flatten()
+        .filter(is_it)
+        .filter(|rule| rule["labels"]["severity"] == severity);
     rules.filter_map(|rule| rule["expr"].as_str()).collect()
 }
 
 #[test]
 fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
-    let alerts = || catalogue().into_iter().flat_map(|all| &all.alerts).filter(|(_, alert)| alert.fixed.is_none());
-    let rules = || alerts().flat_map(|(name, alert)| alert.rules.iter().map(move |rule| (name, alert, &rule.severity)));
+    let alerts = || {
+        catalogue()
+            .into_iter()
+            .flat_map(|all| &all.alerts)
+            .filter(|(_, alert)| alert.fixed.is_none())
+    };
+    let rules = || {
+        alerts().flat_map(|(name, alert)| {
+            alert
+                .rules
+                .iter()
+                .map(move |rule| (name, alert, &rule.severity))
+        })
+    };
     let mut changed = 0;
-    for position in 0..alerts().map(|(_, alert)| alert.numbers.len()).max().unwrap_or_default() {
-        let (low, high) =
-            (of_router(&numbers(position, |one| one.min)?)?, of_router(&numbers(position, |one| one.max)?)?);
+    for position in 0..alerts()
+        .map(|(_, alert)| alert.numbers.len())
+        .max()
+        .unwrap_or_default()
+    {
+        let (low, high) = (
+            of_router(&numbers(position, |one| one.min)?)?,
+            of_router(&numbers(position, |one| one.max)?)?,
+        );
         for (name, _, severity) in rules().filter(|(_, alert, _)| alert.numbers.len() > position) {
             // The part before `while` and `healthy`.
             let fault = |groups| {
-                let (text, open) = (expression(groups, name, severity, false), "gjallarhorn:held");
-                let before = text.split_once(&format!(") ({open}")).and_then(|(text, _)| text.rsplit_once("\nor on("));
-                before.map_or(text.as_str(), |(fault, _)| fault).split("\"alert_id\"").next().map(str::to_owned)
+                let (text, open) = (
+                    expression(groups, name, severity, false),
+                    "gjallarhorn:held",
+                );
+                let before = text
+                    .split_once(&format!(") ({open}"))
+                    .and_then(|(text, _)| text.rsplit_once("\nor on("));
+                before
+                    .map_or(text.as_str(), |(fault, _)| fault)
+                    .split("\"alert_id\"")
+                    .next()
+                    .map(str::to_owned)
             };
-            ensure!(fault(&low) != fault(&high), "number {position} of {name} does not change its fault");
+            ensure!(
+                fault(&low) != fault(&high),
+                "number {position} of {name} does not change its fault"
+            );
             changed += 1;
         }
-        ensure!(!json!(low).to_string().contains("<<"), "a placeholder is left");
+        ensure!(
+            !json!(low).to_string().contains("<<"),
+            "a placeholder is left"
+        );
     }
     ensure!(changed > 45, "only {changed} numbers");
-    let late = of_router(&for_all(|_| Some(json!({"for": "77m", "severity": "info"})))?)?;
-    let off = of_router(&for_all(|alert| alert.needed.is_none().then(|| json!("off")))?)?;
+    let late = of_router(&for_all(|_| {
+        Some(json!({"for": "77m", "severity": "info"}))
+    })?)?;
+    let off = of_router(&for_all(|alert| {
+        alert.needed.is_none().then(|| json!("off"))
+    })?)?;
     for (name, alert, severity) in rules() {
         let wanted = format!("lasted{{alertname=\"{name}\",severity=\"{severity}\"}} >= 4620");
-        ensure!(expression(&late, name, "info", true).contains(&wanted), "{name} has no {wanted}");
-        ensure!(expression(&off, name, severity, false).is_empty() == alert.needed.is_none(), "{name} is observed");
+        ensure!(
+            expression(&late, name, "info", true).contains(&wanted),
+            "{name} has no {wanted}"
+        );
+        ensure!(
+            expression(&off, name, severity, false).is_empty() == alert.needed.is_none(),
+            "{name} is observed"
+        );
     }
     Ok(())
 }
 
-/// The rules of each alert, and the series that the rule for the state ends because their alert is off. The chart has other groups.
+/// The rules of each alert, and the series that the rule for the state ends because their alert is
+/// off. The chart has other groups.
 fn by_alert(groups: &Groups) -> Groups {
     let mut alerts = Groups::new();
     for rule in groups.values().flatten() {
         let expr = rule["expr"].as_str().unwrap_or_default();
-        if let Some(name) = rule["alert"].as_str().or(rule["labels"]["alertname"].as_str()) {
-            alerts.entry(name.to_owned()).or_default().push(rule.clone());
+        if let Some(name) = rule["alert"]
+            .as_str()
+            .or(rule["labels"]["alertname"].as_str())
+        {
+            alerts
+                .entry(name.to_owned())
+                .or_default()
+                .push(rule.clone());
         } else if rule["labels"]["alert_state"] == "removed" {
             alerts.insert(expr.to_owned(), Vec::new());
-        } else if let Some((off, _)) =
-            expr.strip_prefix("label_replace(0 * (").and_then(|rest| rest.split_once(") + time()"))
+        } else if let Some((off, _)) = expr
+            .strip_prefix("label_replace(0 * (")
+            .and_then(|rest| rest.split_once(") + time()"))
         {
-            alerts.extend(off.split(" or ").map(|series| (series.to_owned(), Vec::new())));
+            alerts.extend(
+                off.split(" or ")
+                    .map(|series| (series.to_owned(), Vec::new())),
+            );
         }
     }
     alerts
@@ -99,7 +171,10 @@ fn assert_same(helm: &str, settings: &str) -> Result<Groups> {
     let groups = of_chart(helm, settings)?;
     let (router, chart) = (by_alert(&of_router(settings)?), by_alert(&groups));
     assert_eq!(Vec::from_iter(router.keys()), Vec::from_iter(chart.keys()));
-    router.values().zip(chart.values()).for_each(|(router, chart)| assert_eq!(router, chart));
+    router
+        .values()
+        .zip(chart.values())
+        .for_each(|(router, chart)| assert_eq!(router, chart));
     Ok(groups)
 }
 
@@ -117,16 +192,28 @@ fn alerts_fire_in_the_groups_of_the_chart() -> Result<()> {
 fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result<()> {
     let extremes = |value: fn(&Number) -> f64| {
         for_all(|alert| {
-            let numbers: BTreeMap<_, _> = alert.numbers.iter().map(|(name, number)| (name, value(number))).collect();
+            let numbers: BTreeMap<_, _> = alert
+                .numbers
+                .iter()
+                .map(|(name, number)| (name, value(number)))
+                .collect();
             (!numbers.is_empty()).then(|| json!(numbers))
         })
     };
     let off = for_all(|alert| alert.needed.is_none().then_some(Value::Bool(false)))?;
     let (helm, folder) = (helm()?, temporary()?);
-    for settings in [extremes(|one| one.min)?, extremes(|one| one.max)?, off, for_all(exceptions)?] {
+    for settings in [
+        extremes(|one| one.min)?,
+        extremes(|one| one.max)?,
+        off,
+        for_all(exceptions)?,
+    ] {
         let file = folder.path().join("rules.yaml");
         write(&assert_same(&helm, &settings)?, &file)?;
-        let said = peer("promtool").args(["check", "rules", "--lint=none"]).arg(&file).run(TIMEOUT)?;
+        let said = peer("promtool")
+            .args(["check", "rules", "--lint=none"])
+            .arg(&file)
+            .run(TIMEOUT)?;
         ensure!(said.contains("SUCCESS"), "{said}");
     }
     Ok(())
@@ -138,19 +225,25 @@ fn the_chart_reads_settings_as_the_router_does() -> Result<()> {
     let helm = helm()?;
     let typed = "house: hosts\nalerts: {PiHot: {hosts: {pi-2: 70 °C}}, PiSupplyLow: 4.70V, VoterLagging: 1000000, NodeSwapOn: Off, \
                  SmartDiskHot: {hard-disk-celsius: '50', for: 1h30m, severity: Critical}, BackupStaleLock: on, AppDown: {for: 1d}}";
-    let times =
-        "2 hrs|45 mins|1 wk|Daily|30m1h|1h1h|1,5 h|.5h|1H30M|5M30S|2000ms|0.01y|2\u{a0}h|1 hour, 2 min and 3 secs";
+    let times = "2 hrs|45 mins|1 wk|Daily|30m1h|1h1h|1,5 h|.5h|1H30M|5M30S|2000ms|0.01y|2\u{a0}h|1 hour, 2 min and 3 secs";
     let hosts = BTreeMap::from_iter(
-        times.split('|').zip('a'..).map(|(time, host)| (format!("pi-{host}"), json!({"for": time}))),
+        times
+            .split('|')
+            .zip('a'..)
+            .map(|(time, host)| (format!("pi-{host}"), json!({"for": time}))),
     );
     let times = format!("alerts: {}", json!({"PiThrottled": {"hosts": hosts}}));
     for settings in ["alerts: {}", TANK_AND_PI, typed, &times] {
         assert_same(&helm, settings)?;
     }
     let mistakes = include_str!("../../../../rules/tests/settings-mistakes.txt").lines();
-    for (alerts, words) in mistakes.filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(" => ")) {
-        let error =
-            of_chart(&helm, &format!("alerts: {{{alerts}}}")).err().with_context(|| format!("{alerts} is accepted"))?;
+    for (alerts, words) in mistakes
+        .filter(|line| !line.starts_with('#'))
+        .filter_map(|line| line.split_once(" => "))
+    {
+        let error = of_chart(&helm, &format!("alerts: {{{alerts}}}"))
+            .err()
+            .with_context(|| format!("{alerts} is accepted"))?;
         ensure!(format!("{error:#}").contains(words), "{alerts}: {error:#}");
     }
     Ok(())

@@ -52,15 +52,26 @@ dpkg --purge gjallarhorn-router
 #[ignore = "needs root, dpkg and promtool"]
 fn settings_outlast_an_upgrade_of_the_package() -> Result<()> {
     let folder = temporary()?;
-    let shell = Program::new("upgrade", "unshare").args(["--mount", "--net", "bash", "-euxc", PACKAGE]);
-    let shell = shell.env("ROUTER", program("gjallarhorn-router")?).env("EXPORTER", program("gjallarhorn-exporter")?);
-    let said = shell.env("CHECKOUT", checkout()).env("SETTINGS", TANK_AND_PI).within(folder.path()).run(TIMEOUT)?;
+    let shell =
+        Program::new("upgrade", "unshare").args(["--mount", "--net", "bash", "-euxc", PACKAGE]);
+    let shell = shell
+        .env("ROUTER", program("gjallarhorn-router")?)
+        .env("EXPORTER", program("gjallarhorn-exporter")?);
+    let said = shell
+        .env("CHECKOUT", checkout())
+        .env("SETTINGS", TANK_AND_PI)
+        .within(folder.path())
+        .run(TIMEOUT)?;
     println!("{said}");
-    ensure!(said.contains("promtool accepts") && said.contains("Did you mean `ZfsPoolCapacity`?"), "{said}");
+    ensure!(
+        said.contains("promtool accepts") && said.contains("Did you mean `ZfsPoolCapacity`?"),
+        "{said}"
+    );
     has_tank_and_pi(&[&folder.path().join("upgraded/*.yaml")])
 }
 
-/// From the chart of the last release to this one with settings, and on to a later version with the values that Helm has kept.
+/// From the chart of the last release to this one with settings, and on to a later version with the
+/// values that Helm has kept.
 const CHART: &str = r#"
 tools=$("$checkout/tests/rig/peers/manifests.sh")
 kubectl apply --server-side $(printf ' -f %s' "$tools"/crds/monitoring.coreos.com_*.yaml)
@@ -83,13 +94,26 @@ echo "bytes of the release, of 1048576: $(kubectl get secret sh.helm.release.v1.
 fn settings_outlast_an_upgrade_of_the_chart() -> Result<()> {
     let (server, folder) = (ApiServer::start()?, temporary()?);
     fs::write(folder.path().join("values.yaml"), values(TANK_AND_PI))?;
-    let said =
-        server.shell(&format!("checkout='{}' work='{}'\n{CHART}", checkout().display(), folder.path().display()))?;
+    let said = server.shell(&format!(
+        "checkout='{}' work='{}'\n{CHART}",
+        checkout().display(),
+        folder.path().display()
+    ))?;
     println!("{}", said.lines().last().unwrap_or_default());
     let objects: Value = serde_json::from_str(&tree::read(&folder.path().join("rules.json"))?)?;
-    let stored = groups(objects["items"].as_array().into_iter().flatten().map(|object| &object["spec"]));
+    let stored = groups(
+        objects["items"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .map(|object| &object["spec"]),
+    );
     ensure!(
-        stored == of_chart(&helm()?, &format!("{TANK_AND_PI}\nhouse: all\noptional: all"))?,
+        stored
+            == of_chart(
+                &helm()?,
+                &format!("{TANK_AND_PI}\nhouse: all\noptional: all")
+            )?,
         "the upgraded release has other rules than a new one"
     );
     write(&stored, &folder.path().join("rules.yaml"))?;

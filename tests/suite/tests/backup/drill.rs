@@ -1,5 +1,5 @@
-//! A real Velero with its node agent copies the files of claims, and the part `restore-drill` of `deploy/cluster` restores one. Only
-//! `make prove` runs this.
+//! A real Velero with its node agent copies the files of claims, and the part `restore-drill` of
+//! `deploy/cluster` restores one. Only `make prove` runs this.
 
 use gjallarhorn_rig::kubernetes_node::Node;
 use gjallarhorn_rig::peer::{given, provide};
@@ -28,16 +28,25 @@ struct Cluster {
 impl Cluster {
     /// One image has Velero, busybox and kubectl, and stands in for those of the drill.
     fn start() -> Result<Self> {
-        let (velero, which) = (given("GJALLARHORN_VELERO")?, |name| provide("conda.sh", &["which", name]));
+        let (velero, which) = (given("GJALLARHORN_VELERO")?, |name| {
+            provide("conda.sh", &["which", name])
+        });
         let (minio, mc) = (which("minio")?, which("mc")?);
-        let cluster = Self { node: Node::start()?, folder: temporary()? };
+        let cluster = Self {
+            node: Node::start()?,
+            folder: temporary()?,
+        };
         cluster.shell(&format!(
             r#"cp -r '{velero}' "$work/root" && cd "$work/root" && mkdir bin && mkdir -m 1777 tmp
                cp "$(which busybox)" "$(which kubectl)" bin/ && bin/busybox --list | grep -vx busybox | xargs -I% ln -s busybox bin/%
                # kubectl needs the dynamic loader.
                ldd /bin/true | grep -o '/[^ ]*' | xargs cp --parents -L -t ."#
         ))?;
-        cluster.node.add_image("localhost/velero:1", &cluster.folder.path().join("root"), None)?;
+        cluster.node.add_image(
+            "localhost/velero:1",
+            &cluster.folder.path().join("root"),
+            None,
+        )?;
         cluster.shell(&format!(
             r#"tests/rig/kubernetes/velero.sh "$work" '{minio}' '{mc}'
                kubectl kustomize deploy/cluster/parts/restore-drill |
@@ -53,20 +62,32 @@ impl Cluster {
 
     fn shell(&self, commands: &str) -> Result<String> {
         let commands = format!("PATH=$GJALLARHORN_VELERO:$PATH\n{commands}");
-        let shell = self.node.program("bash").args(["-euo", "pipefail", "-c", &commands]);
-        shell.env("work", self.folder.path()).within(&checkout()).run(LONG)
+        let shell = self
+            .node
+            .program("bash")
+            .args(["-euo", "pipefail", "-c", &commands]);
+        shell
+            .env("work", self.folder.path())
+            .within(&checkout())
+            .run(LONG)
     }
 
     /// The page of the exporter without quotes, and what it explains.
     fn seen(&self) -> Result<String> {
         let exporter = program("gjallarhorn-exporter")?;
         let run = |verb| {
-            format!(r#"'{}' {verb} --config "$work/exporter.yaml" --state-dir "$work/state""#, exporter.display())
+            format!(
+                r#"'{}' {verb} --config "$work/exporter.yaml" --state-dir "$work/state""#,
+                exporter.display()
+            )
         };
-        Ok(self.shell(&["once --role backup", "explain backup"].map(run).join("\n"))?.replace('"', ""))
+        Ok(self
+            .shell(&["once --role backup", "explain backup"].map(run).join("\n"))?
+            .replace('"', ""))
     }
 
-    /// Runs the drill to its end, and checks its log, what it leaves behind, and what the exporter makes of it.
+    /// Runs the drill to its end, and checks its log, what it leaves behind, and what the exporter
+    /// makes of it.
     fn drill(&self, name: &str, words: &str) -> Result<()> {
         let log = self.shell(&format!(
             "kubectl -n velero create job {name} --from cronjob/restore-drill
@@ -75,7 +96,8 @@ impl Cluster {
         ))?;
         assert!(log.contains(words), "{log}");
         assert_eq!(
-            self.shell("kubectl -n restore-drill-scratch get pods,pvc -o name")?.trim(),
+            self.shell("kubectl -n restore-drill-scratch get pods,pvc -o name")?
+                .trim(),
             "persistentvolumeclaim/foreign"
         );
         let seen = self.seen()?;
@@ -89,7 +111,9 @@ impl Cluster {
 
     fn shows(&self, texts: &[&str]) -> Result<()> {
         let seen = self.seen()?;
-        texts.iter().for_each(|text| assert!(seen.contains(text), "{text}\n{seen}"));
+        texts
+            .iter()
+            .for_each(|text| assert!(seen.contains(text), "{text}\n{seen}"));
         Ok(())
     }
 }
@@ -115,7 +139,10 @@ fn the_drill_passes_only_if_the_file_comes_back() -> Result<()> {
     cluster.drill("changed", "FAILED: the file from monday differs")?;
     // The names of kopia's packs with the content of files begin with p.
     cluster.shell("rm -r /var/lib/minio/velero/kopia/restore-drill/p*")?;
-    cluster.drill("damaged", "FAILED: the restore of monday is PartiallyFailed")?;
+    cluster.drill(
+        "damaged",
+        "FAILED: the restore of monday is PartiallyFailed",
+    )?;
 
     // Velero deletes it when its time has come.
     cluster.shell(

@@ -1,5 +1,5 @@
-//! A real kopia: its server is read, and a file is restored with the commands of `docs/restore.md`. Only `make prove` runs this, because
-//! kopia is in no package.
+//! A real kopia: its server is read, and a file is restored with the commands of `docs/restore.md`.
+//! Only `make prove` runs this, because kopia is in no package.
 
 use std::path::PathBuf;
 
@@ -23,34 +23,73 @@ fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
         program.env("KOPIA_CHECK_FOR_UPDATES", "false")
     };
     fs::create_dir(path("repository"))?;
-    kopia().args(["repository", "create", "filesystem", "--path"]).arg(path("repository")).run(DEFAULT_TIMEOUT)?;
-    kopia().args(["snapshot", "create"]).arg(path("photos")).run(DEFAULT_TIMEOUT)?;
+    kopia()
+        .args(["repository", "create", "filesystem", "--path"])
+        .arg(path("repository"))
+        .run(DEFAULT_TIMEOUT)?;
+    kopia()
+        .args(["snapshot", "create"])
+        .arg(path("photos"))
+        .run(DEFAULT_TIMEOUT)?;
 
     let port = free_port()?;
-    let server = kopia().args(["server", "start", "--insecure", &format!("--address=http://127.0.0.1:{port}")]);
-    let server = server.args(["--server-username=web", "--server-password=web", "--server-control-username=control"]);
+    let server = kopia().args([
+        "server",
+        "start",
+        "--insecure",
+        &format!("--address=http://127.0.0.1:{port}"),
+    ]);
+    let server = server.args([
+        "--server-username=web",
+        "--server-password=web",
+        "--server-control-username=control",
+    ]);
     let _server = server.arg("--server-control-password=word").start()?;
-    fs::write(path("credentials"), "KOPIA_USERNAME=control\nKOPIA_PASSWORD=word\n")?;
+    fs::write(
+        path("credentials"),
+        "KOPIA_USERNAME=control\nKOPIA_PASSWORD=word\n",
+    )?;
     fs::set_permissions(path("credentials"), Permissions::from_mode(0o600))?;
     let target = format!(
         "{{kopia: {{server: 'http://127.0.0.1:{port}', credentials-file: {}}}}}",
         path("credentials").display()
     );
-    fs::write(path("exporter.yaml"), format!("backup: {{targets: {{photos: {target}}}}}"))?;
+    fs::write(
+        path("exporter.yaml"),
+        format!("backup: {{targets: {{photos: {target}}}}}"),
+    )?;
     until("the snapshot in the metrics", DEFAULT_TIMEOUT, || {
-        let exporter =
-            Program::new("exporter", program("gjallarhorn-exporter").ok()?).args(["once", "--role", "backup"]);
-        let exporter = exporter.arg("--config").arg(path("exporter.yaml")).arg("--state-dir").arg(path("state"));
-        let page = Page { text: exporter.run(DEFAULT_TIMEOUT).ok()? };
+        let exporter = Program::new("exporter", program("gjallarhorn-exporter").ok()?)
+            .args(["once", "--role", "backup"]);
+        let exporter = exporter
+            .arg("--config")
+            .arg(path("exporter.yaml"))
+            .arg("--state-dir")
+            .arg(path("state"));
+        let page = Page {
+            text: exporter.run(DEFAULT_TIMEOUT).ok()?,
+        };
         (page.value("backup_last_files", &[r#"target="photos""#]) == Some(1.0)).then_some(())
     })?;
 
-    let script = documented(RESTORE, "## kopia")?.replace("/path/to/FOLDER", &path("photos").display().to_string());
-    let script = script.replace("/FILE", "/cat.jpg").replace("/tmp/restored-FILE", "restored.jpg");
+    let script = documented(RESTORE, "## kopia")?
+        .replace("/path/to/FOLDER", &path("photos").display().to_string());
+    let script = script
+        .replace("/FILE", "/cat.jpg")
+        .replace("/tmp/restored-FILE", "restored.jpg");
     let programs = given.with_file_name("");
-    let shell = Program::new("shell", "bash").args(["-euxc", &script]).within(folder.path()).env("HOME", folder.path());
-    let shell = shell.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH")?));
-    shell.env("KOPIA_PASSWORD", "word").env("KOPIA_CHECK_FOR_UPDATES", "false").run(DEFAULT_TIMEOUT)?;
+    let shell = Program::new("shell", "bash")
+        .args(["-euxc", &script])
+        .within(folder.path())
+        .env("HOME", folder.path());
+    let shell = shell.env(
+        "PATH",
+        format!("{}:{}", programs.display(), std::env::var("PATH")?),
+    );
+    shell
+        .env("KOPIA_PASSWORD", "word")
+        .env("KOPIA_CHECK_FOR_UPDATES", "false")
+        .run(DEFAULT_TIMEOUT)?;
     assert_eq!(fs::read_to_string(path("restored.jpg"))?, "a cat");
     Ok(())
 }

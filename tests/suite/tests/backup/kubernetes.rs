@@ -7,7 +7,8 @@ use gjallarhorn_suite::contract::golden;
 use super::cluster::{KUBECONFIG, Node, rights};
 use super::*;
 
-const VELERO: &str = "backup: {targets: {cluster: {velero: {kubeconfig: KUBECONFIG}, pool: 'nas:tank'}}}";
+const VELERO: &str =
+    "backup: {targets: {cluster: {velero: {kubeconfig: KUBECONFIG}, pool: 'nas:tank'}}}";
 const ALL_KINDS: &str = "
 backup:
   targets:
@@ -23,12 +24,24 @@ impl Node {
         let found = self.exporter(&["discover", "backup"])?;
         let commands: Vec<&str> = found
             .lines()
-            .filter_map(|line| line.trim_start().strip_prefix("#   ").filter(|line| line.starts_with("kubectl")))
+            .filter_map(|line| {
+                line.trim_start()
+                    .strip_prefix("#   ")
+                    .filter(|line| line.starts_with("kubectl"))
+            })
             .collect();
-        assert_eq!(commands, ["kubectl -n home label cronjob postgres-dump backup=yes"], "{found}");
+        assert_eq!(
+            commands,
+            ["kubectl -n home label cronjob postgres-dump backup=yes"],
+            "{found}"
+        );
         self.server.shell(&commands.join("\n"))?;
-        assert!(!found.contains("volumesnapshots"), "single snapshots are not expected again: {found}");
-        let found = found + "\n    volumes: {volumesnapshots: {kubeconfig: KUBECONFIG}, every: 24h}\n";
+        assert!(
+            !found.contains("volumesnapshots"),
+            "single snapshots are not expected again: {found}"
+        );
+        let found =
+            found + "\n    volumes: {volumesnapshots: {kubeconfig: KUBECONFIG}, every: 24h}\n";
         // The exporter reads this file on the machine itself.
         self.configure(&found.replace(&format!("/{KUBECONFIG}"), "KUBECONFIG"))
     }
@@ -45,23 +58,36 @@ impl Node {
     fn series<const N: usize>(&self, families: [&str; N]) -> Result<[Vec<String>; N]> {
         let page = self.sorted_page()?.replace('"', "");
         Ok(families.map(|family| {
-            let samples =
-                page.lines().filter_map(|line| line.strip_prefix(family)?.strip_prefix('{')?.split_once("} "));
-            samples.filter(|(_, value)| *value != "0").map(|(labels, _)| labels.to_owned()).collect()
+            let samples = page.lines().filter_map(|line| {
+                line.strip_prefix(family)?
+                    .strip_prefix('{')?
+                    .split_once("} ")
+            });
+            samples
+                .filter(|(_, value)| *value != "0")
+                .map(|(labels, _)| labels.to_owned())
+                .collect()
         }))
     }
 
     /// The volumes that are not in their newest backup.
     fn faulty_parts(&self) -> Result<Vec<String>> {
         let [parts] = self.series(["backup_part_state"])?;
-        let parts = parts.iter().filter_map(|labels| Some(labels.split_once("part=")?.1));
-        Ok(parts.filter(|part| !part.ends_with("present")).map(|part| part.replace(",state=", " ")).collect())
+        let parts = parts
+            .iter()
+            .filter_map(|labels| Some(labels.split_once("part=")?.1));
+        Ok(parts
+            .filter(|part| !part.ends_with("present"))
+            .map(|part| part.replace(",state=", " "))
+            .collect())
     }
 
     /// Applies rights, and waits until `explain` has these words or has them no more.
     fn allow(&self, rights: &str, words: &str, are_shown: bool) -> Result<()> {
         self.server.apply(rights)?;
-        let is_done = || (self.exporter(&["explain", "backup"]).ok()?.contains(words) == are_shown).then_some(());
+        let is_done = || {
+            (self.exporter(&["explain", "backup"]).ok()?.contains(words) == are_shown).then_some(())
+        };
         until(words, DEFAULT_TIMEOUT, is_done)
     }
 
@@ -98,10 +124,16 @@ fn the_backups_of_a_cluster_are_read_with_exactly_the_documented_rights() -> Res
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
     let folder = checkout().join("tests/suite/tests/backup");
     let page = node.page()?;
-    assert_eq!(golden::compare(&folder, "cluster.txt", &page, write)?, None, "{page}");
+    assert_eq!(
+        golden::compare(&folder, "cluster.txt", &page, write)?,
+        None,
+        "{page}"
+    );
 
     let rights = rights()?;
-    let lists = rights.lines().filter_map(|line| line.trim().strip_prefix("resources: [")?.strip_suffix(']'));
+    let lists = rights
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("resources: [")?.strip_suffix(']'));
     let resources: Vec<&str> = lists.flat_map(|list| list.split(", ")).collect();
     assert!(resources.len() > 9, "{resources:?}");
     for resource in resources {
@@ -112,12 +144,16 @@ fn the_backups_of_a_cluster_are_read_with_exactly_the_documented_rights() -> Res
         node.allow(&fewer, &format!("resources: [{resource}], verbs: ["), true)?;
     }
     node.server.apply(&rights)?;
-    until("the same page as before", DEFAULT_TIMEOUT, || node.page().ok().filter(|now| *now == page)).map(drop)
+    until("the same page as before", DEFAULT_TIMEOUT, || {
+        node.page().ok().filter(|now| *now == page)
+    })
+    .map(drop)
 }
 
 #[test]
 #[ignore = "needs a Kubernetes API server"]
-fn a_volume_that_drops_out_of_its_backup_is_named_also_without_the_right_to_list_claims() -> Result<()> {
+fn a_volume_that_drops_out_of_its_backup_is_named_also_without_the_right_to_list_claims()
+-> Result<()> {
     let node = Node::start()?;
     node.configure(VELERO)?;
     node.run(
@@ -128,14 +164,23 @@ fn a_volume_that_drops_out_of_its_backup_is_named_also_without_the_right_to_list
          done | apply",
     )?;
     let [results, parts] = node.series(["backup_last_result", "backup_part_state"])?;
-    assert_eq!((results, parts.len()), (vec!["target=cluster,item=nightly,result=ok".to_owned()], 2));
+    assert_eq!(
+        (results, parts.len()),
+        (vec!["target=cluster,item=nightly,result=ok".to_owned()], 2)
+    );
     for (night, expected) in [
-        ("backup nightly 7 | apply; data_upload nightly-7 home/photos 20000000000 | apply", &["home/mail missing"][..]),
+        (
+            "backup nightly 7 | apply; data_upload nightly-7 home/photos 20000000000 | apply",
+            &["home/mail missing"][..],
+        ),
         (
             "backup nightly 6 | apply; { data_upload nightly-6 home/photos 0; pod_volume_backup nightly-6 home/mail 0; } | apply",
             &["home/mail empty", "home/photos empty"],
         ),
-        ("backup nightly 5 'warnings: 2' | apply", &["home/mail missing", "home/photos missing"]),
+        (
+            "backup nightly 5 'warnings: 2' | apply",
+            &["home/mail missing", "home/photos missing"],
+        ),
         // The backups that had them expire.
         (
             "kubectl -n velero delete backup nightly-9 nightly-8 nightly-7",
@@ -146,14 +191,29 @@ fn a_volume_that_drops_out_of_its_backup_is_named_also_without_the_right_to_list
         assert_eq!(node.faulty_parts()?, expected, "{night}");
     }
     let text = node.exporter(&["explain", "backup"])?;
-    assert!(text.contains("nightly-5 has 2 warnings: `velero backup describe nightly-5`"), "{text}");
+    assert!(
+        text.contains("nightly-5 has 2 warnings: `velero backup describe nightly-5`"),
+        "{text}"
+    );
 
     let (all, note) = (rights()?, "PersistentVolumeClaims may not be listed");
-    node.allow(&all.replace("[persistentvolumeclaims, persistentvolumes]", "[nothing]"), note, true)?;
+    node.allow(
+        &all.replace("[persistentvolumeclaims, persistentvolumes]", "[nothing]"),
+        note,
+        true,
+    )?;
     node.run("delete_claim home/mail")?;
-    assert_eq!(node.faulty_parts()?, ["home/mail missing", "home/photos missing"]);
+    assert_eq!(
+        node.faulty_parts()?,
+        ["home/mail missing", "home/photos missing"]
+    );
     let [states] = node.series(["gjallarhorn_source_state"])?;
-    assert!(states.iter().any(|labels| labels.contains("source=velero") && labels.ends_with("state=ok")), "{states:?}");
+    assert!(
+        states
+            .iter()
+            .any(|labels| labels.contains("source=velero") && labels.ends_with("state=ok")),
+        "{states:?}"
+    );
     node.allow(&all, note, false)?;
     assert_eq!(node.faulty_parts()?, ["home/photos missing"]);
     Ok(())
@@ -170,7 +230,11 @@ fn only_the_snapshots_of_a_claim_that_still_exists_are_lost() -> Result<()> {
            take_snapshot home/photos 2; take_snapshot home/shop 2
            kubectl -n home patch cronjob dump --subresource=status --type=merge -p "{\"status\": {\"lastSuccessfulTime\": \"$(ago 2)\"}}""#,
     )?;
-    let families = ["backup_last_success_timestamp_seconds", "backup_lost_total", "backup_removed_timestamp_seconds"];
+    let families = [
+        "backup_last_success_timestamp_seconds",
+        "backup_lost_total",
+        "backup_removed_timestamp_seconds",
+    ];
     assert_eq!(node.series(families)?.map(|series| series.len()), [4, 0, 0]);
     node.run(
         "kubectl -n home delete cronjob/dump volumesnapshot/photos volumesnapshot/shop; delete_claim home/shop
@@ -178,8 +242,17 @@ fn only_the_snapshots_of_a_claim_that_still_exists_are_lost() -> Result<()> {
     )?;
     let [good, lost, removed] = node.series(families)?;
     assert_eq!(lost, ["target=snapshots,item=home/photos"]);
-    assert_eq!(removed, ["target=cluster,item=nightly", "target=snapshots,item=home/shop"]);
-    assert_eq!(good, ["target=cluster,item=none", "target=dumps,item=home/dump"]);
+    assert_eq!(
+        removed,
+        [
+            "target=cluster,item=nightly",
+            "target=snapshots,item=home/shop"
+        ]
+    );
+    assert_eq!(
+        good,
+        ["target=cluster,item=none", "target=dumps,item=home/dump"]
+    );
     Ok(())
 }
 
@@ -187,30 +260,61 @@ fn only_the_snapshots_of_a_claim_that_still_exists_are_lost() -> Result<()> {
 #[ignore = "needs a Kubernetes API server"]
 fn every_schedule_that_kubernetes_accepts_is_read() -> Result<()> {
     let node = Node::start()?;
-    node.configure("backup: {targets: {dumps: {cronjobs: {selector: backup=yes, kubeconfig: KUBECONFIG}}}}")?;
+    node.configure(
+        "backup: {targets: {dumps: {cronjobs: {selector: backup=yes, kubeconfig: KUBECONFIG}}}}",
+    )?;
     let entries = "* ? 0 1 7 01 +1 1-5 5-1 */2 ?/2 1/2 0/6 1-5/2 */100 */0 *-3 1,,2 ,1 1,* */2,1 L 1#2 mon MON-fri/2 jan/3 monday";
     let in_field = |entry: &str, field: usize| {
         let mut fields = ["0", "3", "*", "*", "*"];
         fields[field] = entry;
         fields.join(" ")
     };
-    let mut all: Vec<String> =
-        entries.split(' ').flat_map(|entry| (0..5).map(move |field| in_field(entry, field))).collect();
-    all.extend("yearly annually monthly weekly daily midnight hourly reboot".split(' ').map(|word| format!("@{word}")));
-    all.extend("1.5h .5h 1h30m +2h 90000ms 1d 5".split(' ').map(|duration| format!("@every {duration}")));
-    let objects = all.iter().enumerate().map(|(number, times)| format!("cronjob n{number} '{times}'"));
+    let mut all: Vec<String> = entries
+        .split(' ')
+        .flat_map(|entry| (0..5).map(move |field| in_field(entry, field)))
+        .collect();
+    all.extend(
+        "yearly annually monthly weekly daily midnight hourly reboot"
+            .split(' ')
+            .map(|word| format!("@{word}")),
+    );
+    all.extend(
+        "1.5h .5h 1h30m +2h 90000ms 1d 5"
+            .split(' ')
+            .map(|duration| format!("@every {duration}")),
+    );
+    let objects = all
+        .iter()
+        .enumerate()
+        .map(|(number, times)| format!("cronjob n{number} '{times}'"));
     // Those that it refuses are not created.
-    node.run(&format!("{{ {}; }} | apply || true", objects.collect::<Vec<_>>().join("; ")))?;
-    let accepted = node.run("kubectl -n home get cronjobs -o name")?.lines().count();
-    assert!((90..all.len() - 30).contains(&accepted), "{accepted} of {}", all.len());
-    let [states, intervals] = node.series(["gjallarhorn_source_state", "backup_expected_interval_seconds"])?;
-    let is_read = states.iter().any(|labels| labels.contains("source=cronjobs") && labels.ends_with("state=ok"));
+    node.run(&format!(
+        "{{ {}; }} | apply || true",
+        objects.collect::<Vec<_>>().join("; ")
+    ))?;
+    let accepted = node
+        .run("kubectl -n home get cronjobs -o name")?
+        .lines()
+        .count();
+    assert!(
+        (90..all.len() - 30).contains(&accepted),
+        "{accepted} of {}",
+        all.len()
+    );
+    let [states, intervals] = node.series([
+        "gjallarhorn_source_state",
+        "backup_expected_interval_seconds",
+    ])?;
+    let is_read = states
+        .iter()
+        .any(|labels| labels.contains("source=cronjobs") && labels.ends_with("state=ok"));
     assert!(is_read, "{}", node.exporter(&["explain", "backup"])?);
     assert_eq!(intervals.len(), accepted);
     Ok(())
 }
 
-/// The page of an exporter for twelve claims, of which Velero leaves out two, after a check of what it says about each.
+/// The page of an exporter for twelve claims, of which Velero leaves out two, after a check of what
+/// it says about each.
 pub(crate) fn twelve_claims() -> Result<String> {
     let node = Node::start()?;
     node.configure(VELERO)?;
@@ -225,13 +329,27 @@ pub(crate) fn twelve_claims() -> Result<String> {
              for number in 6 7 8 9; do data_upload nightly-0 home/app-$number 1000; done; } | apply"#,
     )?;
     let [states] = node.series(["backup_data_state"])?;
-    let (covered, others): (Vec<_>, Vec<_>) = states.iter().partition(|labels| labels.contains("state=covered"));
+    let (covered, others): (Vec<_>, Vec<_>) = states
+        .iter()
+        .partition(|labels| labels.contains("state=covered"));
     let expected = [
         "type=claim,data=home/cache,state=scratch,reason=none,target=",
         "type=claim,data=home/notebook,state=none,reason=not-included,target=",
         "type=claim,data=home/paperless,state=none,reason=host-path,target=cluster",
     ];
-    assert_eq!((covered.len(), others.iter().map(|labels| labels.as_str()).collect::<Vec<_>>()), (9, expected.into()));
-    assert!(node.exporter(&["explain", "backup"])?.contains("Velero skips hostPath volumes"));
+    assert_eq!(
+        (
+            covered.len(),
+            others
+                .iter()
+                .map(|labels| labels.as_str())
+                .collect::<Vec<_>>()
+        ),
+        (9, expected.into())
+    );
+    assert!(
+        node.exporter(&["explain", "backup"])?
+            .contains("Velero skips hostPath volumes")
+    );
     node.sorted_page()
 }

@@ -1,5 +1,5 @@
-//! Velero restores a namespace with the commands of `docs/restore.md`, and the exporter reads its backup. Only `make prove` runs this:
-//! Velero has to be built.
+//! Velero restores a namespace with the commands of `docs/restore.md`, and the exporter reads its
+//! backup. Only `make prove` runs this: Velero has to be built.
 
 use gjallarhorn_rig::velero::Velero;
 use gjallarhorn_rig::wait::unix_now;
@@ -42,13 +42,26 @@ fn content(velero: &Velero, namespace: &str) -> Result<String> {
 fn exporter_reads_it(velero: &Velero, since: u64) -> Result<()> {
     let folder = velero.cluster.folder();
     let kubeconfig = velero.cluster.kubeconfig();
-    let config = format!("backup: {{targets: {{cluster: {{velero: {{kubeconfig: {}}}}}}}}}", kubeconfig.display());
+    let config = format!(
+        "backup: {{targets: {{cluster: {{velero: {{kubeconfig: {}}}}}}}}}",
+        kubeconfig.display()
+    );
     fs::write(folder.join("exporter.yaml"), config)?;
-    let exporter = Program::new("exporter", program("gjallarhorn-exporter")?).args(["once", "--role", "backup"]);
+    let exporter = Program::new("exporter", program("gjallarhorn-exporter")?)
+        .args(["once", "--role", "backup"]);
     let exporter = exporter.arg("--config").arg(folder.join("exporter.yaml"));
-    let page = Page { text: exporter.arg("--state-dir").arg(folder.join("state")).run(DEFAULT_TIMEOUT)? };
+    let page = Page {
+        text: exporter
+            .arg("--state-dir")
+            .arg(folder.join("state"))
+            .run(DEFAULT_TIMEOUT)?,
+    };
     let nightly = |family: &str| page.need(family, &["\"cluster\"", "\"nightly\""]);
-    assert!(nightly("backup_last_success_timestamp_seconds")? >= since as f64, "{}", page.text);
+    assert!(
+        nightly("backup_last_success_timestamp_seconds")? >= since as f64,
+        "{}",
+        page.text
+    );
     assert!(nightly("backup_last_files")? >= 4.0, "{}", page.text);
     assert_eq!(page.need("backup_store_available", &["\"default\""])?, 1.0);
     Ok(())
@@ -69,11 +82,21 @@ fn a_namespace_is_restored_as_documented() -> Result<()> {
 
     velero.shell("kubectl -n media create configmap settings --from-literal language=se --dry-run=client -o yaml | kubectl apply -f -")?;
     let output = velero.shell(&documented(RESTORE, "## Velero")?.replace("NAME", "monday"))?;
-    assert!(output.contains("pod/player") && output.contains("persistentvolumeclaim/films"), "{output}");
-    assert_eq!([content(&velero, "media-restored")?, content(&velero, "media")?], ["nn right", "se right"]);
+    assert!(
+        output.contains("pod/player") && output.contains("persistentvolumeclaim/films"),
+        "{output}"
+    );
+    assert_eq!(
+        [
+            content(&velero, "media-restored")?,
+            content(&velero, "media")?
+        ],
+        ["nn right", "se right"]
+    );
 
     velero.shell("kubectl delete namespace media media-restored --timeout=60s")?;
-    velero.shell(&documented(RESTORE, "### A namespace that is gone")?.replace("NAME", "monday"))?;
+    velero
+        .shell(&documented(RESTORE, "### A namespace that is gone")?.replace("NAME", "monday"))?;
     assert_eq!(content(&velero, "media")?, "nn right");
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! A small house in several situations, as the stored samples of a real Prometheus. The pages are the golden files of the exporters.
+//! A small house in several situations, as the stored samples of a real Prometheus. The pages are
+//! the golden files of the exporters.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -16,7 +17,8 @@ use tempfile::TempDir;
 const START: Duration = Duration::from_secs(300);
 /// The seconds of a situation. It is healthy at first.
 const LENGTH: u64 = 1800;
-/// The start of the first situation. The next one is eight days later, which is more than any query looks back.
+/// The start of the first situation. The next one is eight days later, which is more than any query
+/// looks back.
 const FIRST: u64 = 1_700_006_400;
 const APART: u64 = 8 * 86400;
 
@@ -26,7 +28,8 @@ const NODE: &str = "exporters/node/golden/microk8s-clean.snap";
 const QUORUM: &str = "exporters/quorum/golden/healthy.page.snap";
 const HOST: &str = "tests/suite/fixtures/node_exporter.prom";
 
-/// The job and `instance` of a target, a role of it, and the file with its samples, if there is one.
+/// The job and `instance` of a target, a role of it, and the file with its samples, if there is
+/// one.
 const PAGES: &[(&str, &str, &str, &str)] = &[
     (EXPORTER, "odin", "zfs", ZFS),
     (EXPORTER, "odin", "house", "tests/suite/pages/house.prom"),
@@ -39,14 +42,39 @@ const PAGES: &[(&str, &str, &str, &str)] = &[
     (EXPORTER, "pi-2", "pi", "exporters/pi/golden/pi4.snap"),
     (EXPORTER, "pi-2", "node", NODE),
     (EXPORTER, "pi-2", "quorum", QUORUM),
-    ("gjallarhorn-router", "pi-1", "", "tests/suite/fixtures/router.prom"),
+    (
+        "gjallarhorn-router",
+        "pi-1",
+        "",
+        "tests/suite/fixtures/router.prom",
+    ),
     ("node", "odin", "", HOST),
     ("node", "pi-1", "", HOST),
     ("node", "pi-2", "", HOST),
-    ("smartctl", "odin", "", "tests/suite/pages/smartctl_exporter.prom"),
-    ("kube-state-metrics", "10.1.65.7:8080", "", "tests/suite/pages/kube-state-metrics.prom"),
-    ("cert-manager", "10.1.65.4:9402", "", "tests/suite/pages/cert-manager.prom"),
-    ("flux-operator", "10.1.65.5:8080", "", "tests/suite/pages/flux-operator.prom"),
+    (
+        "smartctl",
+        "odin",
+        "",
+        "tests/suite/pages/smartctl_exporter.prom",
+    ),
+    (
+        "kube-state-metrics",
+        "10.1.65.7:8080",
+        "",
+        "tests/suite/pages/kube-state-metrics.prom",
+    ),
+    (
+        "cert-manager",
+        "10.1.65.4:9402",
+        "",
+        "tests/suite/pages/cert-manager.prom",
+    ),
+    (
+        "flux-operator",
+        "10.1.65.5:8080",
+        "",
+        "tests/suite/pages/flux-operator.prom",
+    ),
 ];
 
 /// The samples about a role whose golden file has none.
@@ -62,7 +90,8 @@ gjallarhorn_source_last_success_timestamp_seconds{role="ROLE",source="files"} <n
 /// What differs from the golden files in a healthy house. [`House::change`] explains the lines.
 const HEALTHY: &str = include_str!("situations/healthy.txt");
 
-/// The values of the series of each target, by job and `instance`. The rules are the target without either.
+/// The values of the series of each target, by job and `instance`. The rules are the target without
+/// either.
 #[derive(Clone, Default)]
 struct House(BTreeMap<(String, String), BTreeMap<String, String>>);
 
@@ -70,23 +99,35 @@ impl House {
     fn healthy() -> Result<Self> {
         let mut house = Self::default();
         for (job, instance, role, file) in PAGES {
-            let own = if ["", "zfs"].contains(role) { String::new() } else { ROLE.replace("ROLE", role) };
-            let page = if file.is_empty() { String::new() } else { format!("page {file}") };
+            let own = if ["", "zfs"].contains(role) {
+                String::new()
+            } else {
+                ROLE.replace("ROLE", role)
+            };
+            let page = if file.is_empty() {
+                String::new()
+            } else {
+                format!("page {file}")
+            };
             house.change(&format!("[{job} {instance}]\nup 1\n{own}{page}"))?;
         }
         house.change(HEALTHY)?;
         Ok(house)
     }
 
-    /// `[JOB INSTANCE]` selects a target. Then `SERIES VALUE` sets a sample, `page FILE` all those of a file, and `drop START` removes
-    /// the series that start so. `down` leaves only `up 0`, and `---` is the end.
+    /// `[JOB INSTANCE]` selects a target. Then `SERIES VALUE` sets a sample, `page FILE` all those
+    /// of a file, and `drop START` removes the series that start so. `down` leaves only `up 0`, and
+    /// `---` is the end.
     fn change(&mut self, lines: &str) -> Result<()> {
         let mut target = (String::new(), String::new());
-        for line in
-            lines.lines().take_while(|line| *line != "---").filter(|line| !line.is_empty() && !line.starts_with('#'))
+        for line in lines
+            .lines()
+            .take_while(|line| *line != "---")
+            .filter(|line| !line.is_empty() && !line.starts_with('#'))
         {
-            if let Some((job, instance)) =
-                line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')?.split_once(' '))
+            if let Some((job, instance)) = line
+                .strip_prefix('[')
+                .and_then(|rest| rest.strip_suffix(']')?.split_once(' '))
             {
                 target = (job.to_owned(), instance.to_owned());
                 continue;
@@ -95,8 +136,14 @@ impl House {
             match line.split_once(' ') {
                 None if line == "down" => *samples = [("up".to_owned(), "0".to_owned())].into(),
                 Some(("drop", start)) => samples.retain(|series, _| !series.starts_with(start)),
-                Some(("page", file)) => samples.extend(tree::read(&checkout().join(file))?.lines().filter_map(sample)),
-                _ => samples.extend([sample(line).with_context(|| format!("not a sample: {line}"))?]),
+                Some(("page", file)) => samples.extend(
+                    tree::read(&checkout().join(file))?
+                        .lines()
+                        .filter_map(sample),
+                ),
+                _ => {
+                    samples.extend([sample(line).with_context(|| format!("not a sample: {line}"))?])
+                }
             }
         }
         Ok(())
@@ -105,12 +152,20 @@ impl House {
     /// One scrape of every target, in the format OpenMetrics.
     fn write(&self, start: u64, time: u64, text: &mut String) -> Result<()> {
         for ((job, instance), samples) in &self.0 {
-            let target = if job.is_empty() { String::new() } else { format!("job=\"{job}\",instance=\"{instance}\",") };
+            let target = if job.is_empty() {
+                String::new()
+            } else {
+                format!("job=\"{job}\",instance=\"{instance}\",")
+            };
             for (series, written) in samples {
                 let (name, own) = series.split_once('{').unwrap_or((series, "}"));
                 let labels = format!("{target}{}", own.trim_end_matches('}'));
                 let value = value(written, start, time).context("a value")?;
-                writeln!(text, "{name}{{{}}} {value} {time}", labels.trim_end_matches(','))?;
+                writeln!(
+                    text,
+                    "{name}{{{}}} {value} {time}",
+                    labels.trim_end_matches(',')
+                )?;
             }
         }
         Ok(())
@@ -123,7 +178,8 @@ fn sample(line: &str) -> Option<(String, String)> {
     value(written, 0, 0).map(|_| (series.replace(",item=\"\"", ""), written.to_owned()))
 }
 
-/// A number, the time of the scrape (`<now>`), or so many seconds after the end of the situation (`<end>-60`).
+/// A number, the time of the scrape (`<now>`), or so many seconds after the end of the situation
+/// (`<end>-60`).
 fn value(written: &str, start: u64, time: u64) -> Option<f64> {
     match written.strip_prefix("<end>") {
         Some(seconds) => Some((start + LENGTH) as f64 + seconds.parse::<f64>().ok()?),
@@ -153,25 +209,51 @@ pub(super) struct Stored {
 impl Stored {
     pub(super) fn start(situations: &[Situation<'_>]) -> Result<Self> {
         let (folder, port, healthy) = (temporary()?, free_port()?, House::healthy()?);
-        let [samples, data, config] = ["samples", "data", "prometheus.yml"].map(|name| folder.path().join(name));
+        let [samples, data, config] =
+            ["samples", "data", "prometheus.yml"].map(|name| folder.path().join(name));
         let mut ends = Vec::new();
-        for (start, Situation { changes, since, interval }) in (0..).map(|index| FIRST + index * APART).zip(situations)
+        for (
+            start,
+            Situation {
+                changes,
+                since,
+                interval,
+            },
+        ) in (0..).map(|index| FIRST + index * APART).zip(situations)
         {
             let (mut changed, mut text) = (healthy.clone(), String::new());
             changed.change(changes)?;
             for second in (0..LENGTH).step_by(usize::try_from(*interval)?) {
-                (if second < LENGTH - since { &healthy } else { &changed }).write(start, start + second, &mut text)?;
+                (if second < LENGTH - since {
+                    &healthy
+                } else {
+                    &changed
+                })
+                .write(start, start + second, &mut text)?;
             }
             std::fs::write(&samples, text + "# EOF\n")?;
-            peer("promtool").args(["tsdb", "create-blocks-from", "openmetrics"]).args([&samples, &data]).run(START)?;
-            ends.push(Moment { port, time: start + LENGTH - 1 });
+            peer("promtool")
+                .args(["tsdb", "create-blocks-from", "openmetrics"])
+                .args([&samples, &data])
+                .run(START)?;
+            ends.push(Moment {
+                port,
+                time: start + LENGTH - 1,
+            });
         }
         std::fs::write(&config, "")?;
         let program = peer("prometheus").arg(format!("--config.file={}", config.display()));
-        let program =
-            program.arg(format!("--storage.tsdb.path={}", data.display())).arg("--storage.tsdb.retention.time=99y");
-        let mut running = program.arg(format!("--web.listen-address=127.0.0.1:{port}")).start()?;
+        let program = program
+            .arg(format!("--storage.tsdb.path={}", data.display()))
+            .arg("--storage.tsdb.retention.time=99y");
+        let mut running = program
+            .arg(format!("--web.listen-address=127.0.0.1:{port}"))
+            .start()?;
         running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, START)?;
-        Ok(Self { ends, _running: running, _folder: folder })
+        Ok(Self {
+            ends,
+            _running: running,
+            _folder: folder,
+        })
     }
 }

@@ -1,4 +1,5 @@
-//! The router's wall page shows every kind of number from a real Prometheus, and none when that is gone.
+//! The router's wall page shows every kind of number from a real Prometheus, and none when that is
+//! gone.
 
 use anyhow::{Context, Result};
 use gjallarhorn_rig::chain::{Prometheus, Router, Wiring};
@@ -6,7 +7,14 @@ use gjallarhorn_rig::http;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 
 /// What the page says about a pool, a cluster, a backup and a Raspberry Pi.
-const NUMBERS: [&str; 6] = ["can lose", "% full", "1 node", "backup due in", "°C", "power "];
+const NUMBERS: [&str; 6] = [
+    "can lose",
+    "% full",
+    "1 node",
+    "backup due in",
+    "°C",
+    "power ",
+];
 
 /// A router that asks a Prometheus.
 pub(super) struct Wall(Router);
@@ -14,7 +22,10 @@ pub(super) struct Wall(Router);
 impl Wall {
     pub(super) fn start(prometheus: &Prometheus) -> Result<Self> {
         let further = format!("prometheus: http://127.0.0.1:{}\n", prometheus.port);
-        let mut router = Router::prepare(&Wiring { further, ..Wiring::default() })?;
+        let mut router = Router::prepare(&Wiring {
+            further,
+            ..Wiring::default()
+        })?;
         router.start()?;
         Ok(Self(router))
     }
@@ -24,7 +35,10 @@ impl Wall {
         let mut last = String::new();
         let seen = until("the numbers on the wall page", DEFAULT_TIMEOUT, || {
             last = http::get(&self.0.url("/wall?part=1")).ok()?.text();
-            NUMBERS.iter().all(|number| last.contains(number) == wanted).then_some(())
+            NUMBERS
+                .iter()
+                .all(|number| last.contains(number) == wanted)
+                .then_some(())
         });
         seen.with_context(|| last)
     }

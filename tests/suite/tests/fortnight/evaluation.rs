@@ -29,8 +29,10 @@ impl Evaluation {
             let alert = |labels: &Labels| {
                 let mut annotations = self.annotations.get(labels).cloned().unwrap_or_default();
                 if let Some(evidence) = annotations.get_mut("evidence") {
-                    *evidence =
-                        format!("fault {second} {second} {}", evidence.splitn(4, ' ').last().unwrap_or_default());
+                    *evidence = format!(
+                        "fault {second} {second} {}",
+                        evidence.splitn(4, ' ').last().unwrap_or_default()
+                    );
                 }
                 (labels.clone(), annotations)
             };
@@ -48,16 +50,27 @@ pub(super) fn evaluate(household: &Household) -> Result<Evaluation> {
         let query = format!(
             "label_replace(ALERTS{{alertstate=\"firing\",alertname!=\"Watchdog\"}}, \"minute\", \"{minute}\", \"\", \"\")"
         );
-        writeln!(expectations, "      - {{expr: '{query}', eval_time: {minute}m, exp_samples: []}}")?;
+        writeln!(
+            expectations,
+            "      - {{expr: '{query}', eval_time: {minute}m, exp_samples: []}}"
+        )?;
     }
-    let mut evaluation =
-        Evaluation { firing: minutes().map(|minute| (minute, BTreeSet::new())).collect(), ..Default::default() };
+    let mut evaluation = Evaluation {
+        firing: minutes().map(|minute| (minute, BTreeSet::new())).collect(),
+        ..Default::default()
+    };
     let mut began: BTreeMap<Labels, u64> = BTreeMap::new();
-    for line in run(household, &expectations)?.lines().filter(|line| line.trim_start().starts_with("got: {")) {
+    for line in run(household, &expectations)?
+        .lines()
+        .filter(|line| line.trim_start().starts_with("got: {"))
+    {
         for mut labels in label_sets(line)? {
             let minute: u64 = labels.remove("minute").context("the minute")?.parse()?;
             labels.retain(|name, _| name != "__name__" && name != "alertstate");
-            began.entry(labels.clone()).and_modify(|first| *first = minute.min(*first)).or_insert(minute);
+            began
+                .entry(labels.clone())
+                .and_modify(|first| *first = minute.min(*first))
+                .or_insert(minute);
             evaluation.firing.entry(minute).or_default().insert(labels);
         }
     }
@@ -68,19 +81,30 @@ pub(super) fn evaluate(household: &Household) -> Result<Evaluation> {
 }
 
 /// Asks for the annotations of alerts when they began to fire.
-fn annotations(household: &Household, began: &BTreeMap<Labels, u64>) -> Result<BTreeMap<Labels, Labels>> {
-    let times: BTreeSet<(&String, u64)> =
-        began.iter().map(|(labels, minute)| (&labels["alertname"], *minute)).collect();
+fn annotations(
+    household: &Household,
+    began: &BTreeMap<Labels, u64>,
+) -> Result<BTreeMap<Labels, Labels>> {
+    let times: BTreeSet<(&String, u64)> = began
+        .iter()
+        .map(|(labels, minute)| (&labels["alertname"], *minute))
+        .collect();
     let mut expectations = "    alert_rule_test:\n".to_owned();
     for (name, minute) in times {
-        writeln!(expectations, "      - {{alertname: {name}, eval_time: {minute}m, exp_alerts: []}}")?;
+        writeln!(
+            expectations,
+            "      - {{alertname: {name}, eval_time: {minute}m, exp_alerts: []}}"
+        )?;
     }
     let output = run(household, &expectations)?;
     let mut found = BTreeMap::new();
     for (labels, annotations) in promtool::alerts(&output)?.into_values().flatten() {
         found.entry(labels).or_insert(annotations);
     }
-    ensure!(began.keys().all(|labels| found.contains_key(labels)), "an alert has no annotations:\n{output}");
+    ensure!(
+        began.keys().all(|labels| found.contains_key(labels)),
+        "an alert has no annotations:\n{output}"
+    );
     Ok(found)
 }
 

@@ -28,8 +28,16 @@ impl Household {
     pub(crate) fn new(minutes: u64, interval: u64) -> Result<Self> {
         let folder = checkout().join("rules/essential");
         let files = tree::files(&folder, ".yaml")?;
-        let rules = files.iter().map(|file| tree::read(&folder.join(file))).collect::<Result<String>>()?;
-        Ok(Self { interval, minutes, series: BTreeMap::new(), rules })
+        let rules = files
+            .iter()
+            .map(|file| tree::read(&folder.join(file)))
+            .collect::<Result<String>>()?;
+        Ok(Self {
+            interval,
+            minutes,
+            series: BTreeMap::new(),
+            rules,
+        })
     }
 
     /// Whether the rules mention a metric.
@@ -44,10 +52,20 @@ impl Household {
     }
 
     /// A series of a host gets a value, which may depend on the time in seconds.
-    pub(crate) fn set(&mut self, host: &str, series: &str, time: Range<u64>, value: impl Fn(f64) -> f64) {
+    pub(crate) fn set(
+        &mut self,
+        host: &str,
+        series: &str,
+        time: Range<u64>,
+        value: impl Fn(f64) -> f64,
+    ) {
         let (name, labels) = series.split_once('{').unwrap_or((series, "}"));
         let comma = if labels == "}" { "" } else { "," };
-        let job = if name == "up" && host == "router" { "gjallarhorn-router" } else { "gjallarhorn-exporter" };
+        let job = if name == "up" && host == "router" {
+            "gjallarhorn-router"
+        } else {
+            "gjallarhorn-exporter"
+        };
         let (scrapes, length) = (self.scrapes(time), self.scrapes(0..self.minutes).end);
         let key = format!("{name}{{job=\"{job}\",instance=\"{host}\"{comma}{labels}");
         let samples = self.series.entry(key).or_insert_with(|| vec![None; length]);
@@ -59,10 +77,17 @@ impl Household {
     /// A host serves a recorded page (a file in `exporters`), and nothing of the page before.
     pub(super) fn serve(&mut self, host: &str, page: &str, time: Range<u64>) -> Result<()> {
         let text = tree::read(&checkout().join("exporters").join(page))?;
-        let prefix = text.lines().find_map(|line| line.split_once('_')).context("a page with metrics")?.0.to_owned();
+        let prefix = text
+            .lines()
+            .find_map(|line| line.split_once('_'))
+            .context("a page with metrics")?
+            .0
+            .to_owned();
         self.forget(host, &format!("{prefix}_"), time.clone());
         for line in text.lines() {
-            let Some((series, Ok(value))) = line.rsplit_once(' ').map(|(series, value)| (series, value.parse::<f64>()))
+            let Some((series, Ok(value))) = line
+                .rsplit_once(' ')
+                .map(|(series, value)| (series, value.parse::<f64>()))
             else {
                 continue;
             };
@@ -71,7 +96,11 @@ impl Household {
                 let is_time = name.ends_with("_timestamp_seconds") && value > 0.0;
                 let start = (time.start * 60) as f64;
                 // Some pages are made of files that were recorded weeks before.
-                let value = if is_time { start + (value - RECORDED_AT).max(-86_400.0) } else { value };
+                let value = if is_time {
+                    start + (value - RECORDED_AT).max(-86_400.0)
+                } else {
+                    value
+                };
                 self.set(host, series, time.clone(), |_| value);
             }
         }
@@ -87,23 +116,30 @@ impl Household {
 
     fn forget(&mut self, host: &str, prefix: &str, time: Range<u64>) {
         let (scrapes, host) = (self.scrapes(time), format!("instance=\"{host}\""));
-        let own = self.series.iter_mut().filter(|(series, _)| series.starts_with(prefix) && series.contains(&host));
+        let own = self
+            .series
+            .iter_mut()
+            .filter(|(series, _)| series.starts_with(prefix) && series.contains(&host));
         own.for_each(|(_, samples)| samples[scrapes.clone()].fill(None));
     }
 
     /// Each series with its samples, in the notation of promtool.
     pub(super) fn series(&self) -> impl Iterator<Item = (&str, String)> {
-        self.series.iter().map(|(series, samples)| (series.as_str(), notation(samples)))
+        self.series
+            .iter()
+            .map(|(series, samples)| (series.as_str(), notation(samples)))
     }
 }
 
 /// `1x2 stale _x1 3x0`: three times 1, two missing samples, once 3.
 fn notation(samples: &[Option<f64>]) -> String {
-    let runs = samples.chunk_by(|one, next| one == next).map(|run| match run {
-        [Some(value), rest @ ..] => format!("{value}x{}", rest.len()),
-        [None] => "stale".to_owned(),
-        [None, rest @ ..] => format!("stale _x{}", rest.len()),
-        [] => String::new(),
-    });
+    let runs = samples
+        .chunk_by(|one, next| one == next)
+        .map(|run| match run {
+            [Some(value), rest @ ..] => format!("{value}x{}", rest.len()),
+            [None] => "stale".to_owned(),
+            [None, rest @ ..] => format!("stale _x{}", rest.len()),
+            [] => String::new(),
+        });
     runs.collect::<Vec<_>>().join(" ")
 }

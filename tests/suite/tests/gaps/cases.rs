@@ -43,7 +43,10 @@ pub(super) struct Phase {
 
 pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
     let mut cases: Vec<Case> = Vec::new();
-    for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+    for line in text
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+    {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         match words.as_slice() {
             [series, values @ ..] if line.starts_with(' ') => {
@@ -54,8 +57,11 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
                     .push((complete(series)?, values.to_vec()));
             }
             [alert, severity, rest @ ..] => {
-                let span =
-                    |key: &str| rest.chunks(2).find(|pair| pair[0] == key).map_or(Ok(0), |pair| seconds(&pair[1]));
+                let span = |key: &str| {
+                    rest.chunks(2)
+                        .find(|pair| pair[0] == key)
+                        .map_or(Ok(0), |pair| seconds(&pair[1]))
+                };
                 let (alert, severity) = (alert.clone(), severity.clone());
                 cases.push(Case {
                     alert,
@@ -74,9 +80,16 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
 /// The labels of a selector, with its name, `job` and `instance`.
 fn complete(series: &str) -> Result<Labels> {
     let name = series.split('{').next().unwrap_or_default();
-    let defaults = [("__name__", name), ("job", "gjallarhorn-exporter"), ("instance", "odin")];
+    let defaults = [
+        ("__name__", name),
+        ("job", "gjallarhorn-exporter"),
+        ("instance", "odin"),
+    ];
     let defaults = defaults.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    Ok(defaults.into_iter().chain(label_sets(series)?.into_iter().flatten()).collect())
+    Ok(defaults
+        .into_iter()
+        .chain(label_sets(series)?.into_iter().flatten())
+        .collect())
 }
 
 /// `metric instance` of a series. The series of one metric of one target come and go together.
@@ -88,7 +101,14 @@ fn metric(series: &Labels) -> String {
 fn value(text: &str, second: u64, interval: u64, counter: &mut f64) -> Result<Option<f64>> {
     Ok(if let Some((start, rate)) = text.split_once('+') {
         *counter += rate.parse::<f64>()? * interval as f64 / 60.0;
-        Some(*counter + if start.is_empty() { 0.0 } else { start.parse()? })
+        Some(
+            *counter
+                + if start.is_empty() {
+                    0.0
+                } else {
+                    start.parse()?
+                },
+        )
     } else if let Some(age) = text.strip_prefix("now-") {
         Some(second as f64 - age.parse::<f64>()?)
     } else {
@@ -103,7 +123,10 @@ fn input_series(labels: &Labels, samples: &[Option<f64>]) -> serde_json::Value {
         None if at > 0 && samples[at - 1].is_some() => "stale".to_owned(),
         None => "_".to_owned(),
     };
-    let labels: Vec<String> = labels.iter().map(|(name, value)| format!("{name}={value:?}")).collect();
+    let labels: Vec<String> = labels
+        .iter()
+        .map(|(name, value)| format!("{name}={value:?}"))
+        .collect();
     let words: Vec<String> = samples.iter().enumerate().map(word).collect();
     serde_json::json!({"series": format!("{{{}}}", labels.join(",")), "values": words.join(" ")})
 }
@@ -115,7 +138,11 @@ impl Case {
         let can_be_missing = |(series, values): &&(Labels, Vec<String>)| {
             values[0] != "-" && (series["__name__"] != "up" || values[0] == "0")
         };
-        self.series.iter().filter(can_be_missing).map(|(series, _)| metric(series)).collect()
+        self.series
+            .iter()
+            .filter(can_be_missing)
+            .map(|(series, _)| metric(series))
+            .collect()
     }
 
     pub(super) fn can_be_removed(&self) -> bool {
@@ -127,7 +154,9 @@ impl Case {
     }
 
     pub(super) fn can_be_swapped(&self) -> bool {
-        self.series.iter().any(|(series, _)| names::can_be_swapped(series))
+        self.series
+            .iter()
+            .any(|(series, _)| names::can_be_swapped(series))
     }
 
     /// Its series, and `up` for their targets unless the case is about that.
@@ -135,23 +164,51 @@ impl Case {
         let mut all = self.series.clone();
         if all.iter().all(|(series, _)| series["__name__"] != "up") {
             for (series, _) in &self.series {
-                let up = [("__name__", "up"), ("job", &series["job"]), ("instance", &series["instance"])];
-                all.push((up.map(|(name, value)| (name.to_owned(), value.to_owned())).into(), vec!["1".to_owned(); 4]));
+                let up = [
+                    ("__name__", "up"),
+                    ("job", &series["job"]),
+                    ("instance", &series["instance"]),
+                ];
+                all.push((
+                    up.map(|(name, value)| (name.to_owned(), value.to_owned()))
+                        .into(),
+                    vec!["1".to_owned(); 4],
+                ));
             }
         }
         all
     }
 
     /// The `input_series` of promtool, for a scrape every `interval` seconds.
-    pub(super) fn input(&self, phases: &[Phase], change: Change, interval: u64) -> Result<Vec<serde_json::Value>> {
-        let scrapes: Vec<&Phase> =
-            phases.iter().flat_map(|phase| (0..phase.seconds / interval).map(move |_| phase)).collect();
+    pub(super) fn input(
+        &self,
+        phases: &[Phase],
+        change: Change,
+        interval: u64,
+    ) -> Result<Vec<serde_json::Value>> {
+        let scrapes: Vec<&Phase> = phases
+            .iter()
+            .flat_map(|phase| (0..phase.seconds / interval).map(move |_| phase))
+            .collect();
         let mut samples: BTreeMap<Labels, Vec<Option<f64>>> = BTreeMap::new();
-        for ((series, values), age) in self.scraped().iter().flat_map(|one| [(one, Age::Old), (one, Age::New)]) {
+        for ((series, values), age) in self
+            .scraped()
+            .iter()
+            .flat_map(|one| [(one, Age::Old), (one, Age::New)])
+        {
             let neighbour = names::neighbour(series, age).filter(|_| change == Change::Swap);
             let own = (names::renamed(series, change, age), None);
-            for (labels, column) in neighbour.map(|labels| (labels, Some(Column::Healthy))).into_iter().chain([own]) {
-                let (samples, mut counter) = (samples.entry(labels).or_insert_with(|| vec![None; scrapes.len()]), 0.0);
+            for (labels, column) in neighbour
+                .map(|labels| (labels, Some(Column::Healthy)))
+                .into_iter()
+                .chain([own])
+            {
+                let (samples, mut counter) = (
+                    samples
+                        .entry(labels)
+                        .or_insert_with(|| vec![None; scrapes.len()]),
+                    0.0,
+                );
                 for (at, phase) in scrapes.iter().enumerate() {
                     let text = &values[column.unwrap_or(phase.column) as usize];
                     let value = value(text, at as u64 * interval, interval, &mut counter)?;
@@ -164,6 +221,9 @@ impl Case {
                 }
             }
         }
-        Ok(samples.iter().map(|(labels, samples)| input_series(labels, samples)).collect())
+        Ok(samples
+            .iter()
+            .map(|(labels, samples)| input_series(labels, samples))
+            .collect())
     }
 }

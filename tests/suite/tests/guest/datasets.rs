@@ -1,4 +1,5 @@
-//! Datasets as the exporter sees them from inside its unit, and from a mount namespace like that of its pod.
+//! Datasets as the exporter sees them from inside its unit, and from a mount namespace like that of
+//! its pod.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +26,8 @@ const PROPERTIES: [(&str, &str); 13] = [
     ("volsize", "volume_size"),
 ];
 
-/// The volume and the layer are made as OpenEBS and Docker make them. The unit does not see what is mounted for the users.
+/// The volume and the layer are made as OpenEBS and Docker make them. The unit does not see what is
+/// mounted for the users.
 fn create(guest: &Guest) -> Result<()> {
     let layer = "0f".repeat(32);
     let script = format!(
@@ -45,7 +47,9 @@ fn create(guest: &Guest) -> Result<()> {
          mkdir /run/volume /run/legacy && mount -t zfs {VOLUME} /run/volume && mount -t zfs tank/legacy /run/legacy
          zpool sync tank"
     );
-    guest.wait(&guest.spawn(&["sh", "-ec", &script])?, 10 * TIMEOUT).map(drop)
+    guest
+        .wait(&guest.spawn(&["sh", "-ec", &script])?, 10 * TIMEOUT)
+        .map(drop)
 }
 
 /// The samples that `zfs list -p` stands for, without the layer.
@@ -59,12 +63,17 @@ fn listed(guest: &Guest) -> Result<BTreeSet<String>> {
         let mounted = ["no", "yes"].iter().position(|word| *word == fields[1]);
         lines.extend(mounted.map(|mounted| format!("zfs_dataset_mounted{labels} {mounted}")));
         let values: Vec<_> = PROPERTIES.iter().zip(&fields[2..]).collect();
-        let is_set =
-            |name: &str| values.iter().any(|((one, _), value)| *one == name && !["0", "-", "none"].contains(value));
+        let is_set = |name: &str| {
+            values
+                .iter()
+                .any(|((one, _), value)| *one == name && !["0", "-", "none"].contains(value))
+        };
         for ((property, metric), value) in &values {
             let has_sample = match *property {
                 "usedbyrefreservation" => is_set("refreservation"),
-                "quota" | "refquota" | "reservation" | "refreservation" | "volsize" => is_set(property),
+                "quota" | "refquota" | "reservation" | "refreservation" | "volsize" => {
+                    is_set(property)
+                }
                 _ => true,
             };
             lines.extend(has_sample.then(|| format!("zfs_dataset_{metric}_bytes{labels} {value}")));
@@ -75,19 +84,30 @@ fn listed(guest: &Guest) -> Result<BTreeSet<String>> {
 
 /// The samples of the same families on a page.
 fn shown(page: &Page) -> BTreeSet<String> {
-    let is_compared = |family: &str| family == "mounted" || family.ends_with("_bytes") && family != "own_bytes";
+    let is_compared =
+        |family: &str| family == "mounted" || family.ends_with("_bytes") && family != "own_bytes";
     let is_wanted = |line: &&str| {
-        let family = line.strip_prefix("zfs_dataset_").and_then(|rest| rest.split_once("{pool=\"tank\","));
+        let family = line
+            .strip_prefix("zfs_dataset_")
+            .and_then(|rest| rest.split_once("{pool=\"tank\","));
         family.is_some_and(|(family, _)| is_compared(family))
     };
-    page.text.lines().filter(is_wanted).map(str::to_owned).collect()
+    page.text
+        .lines()
+        .filter(is_wanted)
+        .map(str::to_owned)
+        .collect()
 }
 
 fn unusable(page: &Page) -> Vec<&str> {
-    page.text.lines().filter_map(|line| line.strip_prefix("zfs_dataset_unusable{pool=\"tank\",")).collect()
+    page.text
+        .lines()
+        .filter_map(|line| line.strip_prefix("zfs_dataset_unusable{pool=\"tank\","))
+        .collect()
 }
 
-/// A page from a mount namespace that has no dataset, with the host's files below another root, as the user of the pod.
+/// A page from a mount namespace that has no dataset, with the host's files below another root, as
+/// the user of the pod.
 fn in_pod(guest: &Guest) -> Result<Page> {
     let script = format!(
         "mkdir -p /run/host /run/pod && cp /var/lib/private/gjallarhorn/zfs-datasets.yaml /run/pod && chown -R 65534 /run/pod
@@ -96,11 +116,18 @@ fn in_pod(guest: &Guest) -> Result<Page> {
          ! grep ' - zfs ' /proc/self/mountinfo >&2 || exit 1
          exec setpriv --reuid 65534 --regid 65534 --clear-groups {EXPORTER} once --role zfs --root /run/host --state-dir /run/pod"
     );
-    Ok(Page { text: guest.wait(&guest.spawn(&["unshare", "--mount", "sh", "-ec", &script])?, 3 * TIMEOUT)? })
+    Ok(Page {
+        text: guest.wait(
+            &guest.spawn(&["unshare", "--mount", "sh", "-ec", &script])?,
+            3 * TIMEOUT,
+        )?,
+    })
 }
 
 fn wait_for(port: u16, what: &str, is_there: impl Fn(&Page) -> bool) -> Result<Page> {
-    let page = until(what, 3 * TIMEOUT, || Page::scrape(port).ok().filter(&is_there));
+    let page = until(what, 3 * TIMEOUT, || {
+        Page::scrape(port).ok().filter(&is_there)
+    });
     page.with_context(|| Page::scrape(port).map(|page| page.text).unwrap_or_default())
 }
 
@@ -111,7 +138,10 @@ fn datasets_equal_zfs_list_and_those_that_a_reboot_closes_are_named() -> Result<
     let port = free_port()?;
     let guest = Guest::start_with_systemd(&[(port, GUEST_PORT)])?;
     guest.put(&program("gjallarhorn-exporter")?, EXPORTER)?;
-    guest.put(&checkout().join("deploy/systemd").join(UNIT), &format!("/etc/systemd/system/{UNIT}"))?;
+    guest.put(
+        &checkout().join("deploy/systemd").join(UNIT),
+        &format!("/etc/systemd/system/{UNIT}"),
+    )?;
     create(&guest)?;
     guest.shell(&format!(
         "echo 'zfs: {{interval: 15s}}' >{CONFIG}
@@ -121,36 +151,73 @@ fn datasets_equal_zfs_list_and_those_that_a_reboot_closes_are_named() -> Result<
     ))?;
     let page = wait_for(port, "the datasets", |page| !shown(page).is_empty())?;
     assert_eq!(shown(&page), listed(&guest)?);
-    assert_eq!(page.need("zfs_pool_datasets", &["\"tank\"", "\"shown\""])?, 8.0);
-    assert_eq!(page.need("zfs_pool_datasets", &["\"tank\"", "\"layer\""])?, 1.0);
-    ensure!(page.need("zfs_dataset_quota_used_ratio", &["old mail"])? > 0.9, "the snapshot counts for the quota");
-    ensure!(page.need("zfs_dataset_quota_used_ratio", &[VOLUME])? < 0.1, "the reservation does not");
-    page.need("zfs_dataset_claim_info", &[VOLUME, "claim_namespace=\"media\"", "claim=\"config\""])?;
-    let mounts = guest.shell(&format!("cat /proc/$(systemctl show -P MainPID {UNIT})/mountinfo"))?;
-    ensure!(mounts.contains("tank/safe") && !mounts.contains("tank/users/old"), "the unit sees the users' mounts");
+    assert_eq!(
+        page.need("zfs_pool_datasets", &["\"tank\"", "\"shown\""])?,
+        8.0
+    );
+    assert_eq!(
+        page.need("zfs_pool_datasets", &["\"tank\"", "\"layer\""])?,
+        1.0
+    );
+    ensure!(
+        page.need("zfs_dataset_quota_used_ratio", &["old mail"])? > 0.9,
+        "the snapshot counts for the quota"
+    );
+    ensure!(
+        page.need("zfs_dataset_quota_used_ratio", &[VOLUME])? < 0.1,
+        "the reservation does not"
+    );
+    page.need(
+        "zfs_dataset_claim_info",
+        &[VOLUME, "claim_namespace=\"media\"", "claim=\"config\""],
+    )?;
+    let mounts = guest.shell(&format!(
+        "cat /proc/$(systemctl show -P MainPID {UNIT})/mountinfo"
+    ))?;
+    ensure!(
+        mounts.contains("tank/safe") && !mounts.contains("tank/users/old"),
+        "the unit sees the users' mounts"
+    );
 
     guest.reboot()?;
     let expected = [
         r#"dataset="tank/safe",reason="locked",encryption_root="tank/safe"} 1"#,
         r#"dataset="tank/legacy",reason="unmounted",encryption_root=""} 1"#,
     ];
-    wait_for(port, "the datasets that the reboot has closed", |page| unusable(page) == expected)?;
+    wait_for(port, "the datasets that the reboot has closed", |page| {
+        unusable(page) == expected
+    })?;
     let page = in_pod(&guest)?;
     assert_eq!(unusable(&page), expected);
     assert_eq!(shown(&page), listed(&guest)?);
     guest.shell("echo passphrase | zfs mount -l tank/safe && mount -t zfs tank/legacy /opt")?;
-    let page = wait_for(port, "both to be usable", |page| !shown(page).is_empty() && unusable(page).is_empty())?;
+    let page = wait_for(port, "both to be usable", |page| {
+        !shown(page).is_empty() && unusable(page).is_empty()
+    })?;
     assert_eq!(page.need("zfs_pool_readonly", &["\"tank\""])?, 0.0);
 
     guest.shell("zpool export usb && zpool import -d /dev/disk/by-id -o readonly=on usb")?;
-    wait_for(port, "a read-only pool", |page| page.value("zfs_pool_readonly", &["\"usb\""]) == Some(1.0))?;
+    wait_for(port, "a read-only pool", |page| {
+        page.value("zfs_pool_readonly", &["\"usb\""]) == Some(1.0)
+    })?;
     guest.shell("zpool export usb && zpool import -d /dev/disk/by-id usb")?;
-    wait_for(port, "a writable pool", |page| page.value("zfs_pool_readonly", &["\"usb\""]) == Some(0.0))?;
+    wait_for(port, "a writable pool", |page| {
+        page.value("zfs_pool_readonly", &["\"usb\""]) == Some(0.0)
+    })?;
 
     guest.scenario(&["suspend"])?;
     guest.shell("zfs create tank/new")?;
-    let page = wait_for(port, "a new dataset", |page| page.value("zfs_dataset_used_bytes", &["tank/new"]).is_some())?;
-    assert_eq!(page.need("zfs_pool_state", &["\"usb\"", "\"suspended\""])?, 1.0);
-    assert_eq!(page.value("zfs_dataset_used_bytes", &["pool=\"usb\""]), None);
+    let page = wait_for(port, "a new dataset", |page| {
+        page.value("zfs_dataset_used_bytes", &["tank/new"])
+            .is_some()
+    })?;
+    assert_eq!(
+        page.need("zfs_pool_state", &["\"usb\"", "\"suspended\""])?,
+        1.0
+    );
+    assert_eq!(
+        page.value("zfs_dataset_used_bytes", &["pool=\"usb\""]),
+        None
+    );
     guest.no_kernel_fault()
 }

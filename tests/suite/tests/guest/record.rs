@@ -2,9 +2,10 @@
 
 use super::*;
 
-/// Prints the lines that the page of the machine or that of its recording has alone, and then the recording's page. The service holds
-/// the lock of its state folder, and a degraded pool has the most to say. A recording has nothing of what is read with the datasets.
-/// Reading them counts as hits of the ARC.
+/// Prints the lines that the page of the machine or that of its recording has alone, and then the
+/// recording's page. The service holds the lock of its state folder, and a degraded pool has the
+/// most to say. A recording has nothing of what is read with the datasets. Reading them counts as
+/// hits of the ARC.
 const COMPARE: &str = "
 set -e; cd /tmp
 gjallarhorn-exporter record report.tar.gz >/dev/null
@@ -24,9 +25,17 @@ fn a_recording_of_a_degraded_pool_gives_its_metrics() -> Result<()> {
         guest.shell("zpool sync; zpool sync; zpool sync").map(drop)
     })?;
     // The pool may still be writing.
-    let compare = || odin.guest.shell(&format!("rm -f /tmp/report.tar.gz; export PATH=/usr/local/bin:$PATH{COMPARE}"));
+    let compare = || {
+        odin.guest.shell(&format!(
+            "rm -f /tmp/report.tar.gz; export PATH=/usr/local/bin:$PATH{COMPARE}"
+        ))
+    };
     let page = compare().or_else(|_| compare()).or_else(|_| compare())?;
-    for line in ["zfs_pool_state{pool=\"tank\",state=\"degraded\"} 1", "zfs_pool_available_bytes{", "zfs_vdev_"] {
+    for line in [
+        "zfs_pool_state{pool=\"tank\",state=\"degraded\"} 1",
+        "zfs_pool_available_bytes{",
+        "zfs_vdev_",
+    ] {
         ensure!(page.contains(line), "no {line} in:\n{page}");
     }
     odin.guest.no_kernel_fault()

@@ -1,4 +1,5 @@
-//! A real Argo CD installs the chart from the last commit of this repository, with the Application on the page.
+//! A real Argo CD installs the chart from the last commit of this repository, with the Application
+//! on the page.
 
 use super::operator::start_operator;
 use super::*;
@@ -37,13 +38,21 @@ mkdir /var/lib/argocd
 fn start_argo_cd(node: &Node) -> Result<[Running; 3]> {
     node.shell(&format!("version={}{PREPARE}", env!("CARGO_PKG_VERSION")))?;
     let part = |name: &str| {
-        let program = node.program("argocd").env("ARGOCD_BINARY_NAME", name).env("TMPDIR", "/var/lib/argocd");
-        program.env("ARGOCD_FAKE_IN_CLUSTER", "true").env("ARGOCD_GPG_ENABLED", "false").arg("--redis=localhost:6379")
+        let program = node
+            .program("argocd")
+            .env("ARGOCD_BINARY_NAME", name)
+            .env("TMPDIR", "/var/lib/argocd");
+        program
+            .env("ARGOCD_FAKE_IN_CLUSTER", "true")
+            .env("ARGOCD_GPG_ENABLED", "false")
+            .arg("--redis=localhost:6379")
     };
     Ok([
         node.program("valkey-server").args(["--save", ""]).start()?,
         part("argocd-repo-server").start()?,
-        part("argocd-application-controller").args(["--namespace=argocd", "--repo-server=localhost:8081"]).start()?,
+        part("argocd-application-controller")
+            .args(["--namespace=argocd", "--repo-server=localhost:8081"])
+            .start()?,
     ])
 }
 
@@ -56,17 +65,27 @@ fn the_application_becomes_synced_and_healthy() -> Result<()> {
     let _argo_cd = start_argo_cd(&node)?;
     seal_secrets(&node, &phone, "/var/lib/secrets")?;
     node.shell("cd /var/lib/secrets && kubectl apply -f namespace.yaml -f discord.yaml")?;
-    node.apply(&yaml_block(&page()?, "apiVersion: argoproj.io")?.replace("https://git.example.org", GIT))?;
+    node.apply(
+        &yaml_block(&page()?, "apiVersion: argoproj.io")?.replace("https://git.example.org", GIT),
+    )?;
     let application = "-n argocd application/gjallarhorn";
     let synced = node.shell(&format!(
         "kubectl wait {application} --timeout=140s --for=jsonpath={{.status.sync.status}}=Synced
          kubectl wait {application} --timeout=140s --for=jsonpath={{.status.health.status}}=Healthy"
     ));
-    synced.with_context(|| node.shell(&format!("kubectl get {application} -o yaml")).unwrap_or_default())?;
+    synced.with_context(|| {
+        node.shell(&format!("kubectl get {application} -o yaml"))
+            .unwrap_or_default()
+    })?;
     // Other tests rely on the stored page.
     let metrics = node.shell("curl --silent localhost:8082/metrics | grep ^argocd_app_info")?;
-    let metrics = metrics.replace("gjallarhorn", "nextcloud").replace(GIT, "https://git.example.org");
-    assert_eq!(metrics, tree::read(&checkout().join("tests/suite/pages/argo-cd.prom"))?);
+    let metrics = metrics
+        .replace("gjallarhorn", "nextcloud")
+        .replace(GIT, "https://git.example.org");
+    assert_eq!(
+        metrics,
+        tree::read(&checkout().join("tests/suite/pages/argo-cd.prom"))?
+    );
     wait_for_targets(&node)?;
     // The rules are behind a symbolic link.
     wait_for_alert(&node, "Watchdog")

@@ -29,7 +29,10 @@ fn the_chart_rings_the_phone() -> Result<()> {
     incident::run(&node, &phone, &format!("{UPGRADE} {FOR_TEST}"))?;
 
     let notes = node.shell("helm get notes gjallarhorn -n gjallarhorn")?;
-    let printed = notes.split("add these values:\n").nth(1).and_then(|rest| rest.split("Then ring").next());
+    let printed = notes
+        .split("add these values:\n")
+        .nth(1)
+        .and_then(|rest| rest.split("Then ring").next());
     let printed: Value = yaml_serde::from_str(printed.context("Helm prints no values")?)?;
     assert_eq!(printed, stack_values()?);
     incident::uninstall(&node, "helm uninstall gjallarhorn -n gjallarhorn --wait")

@@ -9,7 +9,8 @@ kubectl run ordinary --image=localhost/pause:1 --overrides='{\"spec\": {\"termin
 kubectl wait pod/ordinary --for=condition=Ready --timeout=120s
 ";
 
-/// Starts the node's kubelet again, with a limit that no disk meets. The node has process ids of its own.
+/// Starts the node's kubelet again, with a limit that no disk meets. The node has process ids of
+/// its own.
 const FILL: &str = r#"
 pid=$(pidof kubelet)
 mapfile -d '' command <"/proc/$pid/cmdline"
@@ -23,8 +24,9 @@ exec "${command[@]}" --eviction-hard='nodefs.available<99.99%'
 fn the_router_keeps_running_and_starts_again() -> Result<()> {
     let node = start_node()?;
     node.shell(INSTALL)?;
-    let pod =
-        || node.shell("kubectl -n gjallarhorn get pod gjallarhorn-router-0 -o jsonpath={.metadata.uid}{.status.phase}");
+    let pod = || {
+        node.shell("kubectl -n gjallarhorn get pod gjallarhorn-router-0 -o jsonpath={.metadata.uid}{.status.phase}")
+    };
     let before = pod()?;
     let mut kubelet = node.program("bash").args(["-c", FILL]).start()?;
     node.shell("kubectl wait pod/ordinary --for=jsonpath={.status.reason}=Evicted --timeout=200s")?;

@@ -1,4 +1,5 @@
-//! The Prometheus operator accepts the objects of the chart, and the Prometheus that it configures scrapes and fires.
+//! The Prometheus operator accepts the objects of the chart, and the Prometheus that it configures
+//! scrapes and fires.
 
 use super::*;
 
@@ -7,7 +8,11 @@ pub(super) fn start_operator(node: &Node) -> Result<()> {
     prepare_monitoring(node)?;
     let folder = given("GJALLARHORN_PROMETHEUS_OPERATOR")?;
     for program in ["operator", "prometheus-config-reloader"] {
-        node.add_image(&format!("localhost/{program}:1"), &Path::new(&folder).join(program), None)?;
+        node.add_image(
+            &format!("localhost/{program}:1"),
+            &Path::new(&folder).join(program),
+            None,
+        )?;
     }
     node.shell(&format!(
         "kubectl apply --server-side -f '{folder}/prometheus-operator-crd'
@@ -39,17 +44,28 @@ fn the_operator_configures_prometheus_from_the_chart() -> Result<()> {
     until("the end of the alert", PODS, || {
         let reply = prometheus(&node, "alerts").ok()?;
         let alerts = reply["alerts"].as_array()?;
-        let named = |name: &str| alerts.iter().find(|alert| alert["labels"]["alertname"] == name);
+        let named = |name: &str| {
+            alerts
+                .iter()
+                .find(|alert| alert["labels"]["alertname"] == name)
+        };
         // Watchdog lists the alerts that have ended, each with the reason.
         let evidence = named("Watchdog")?["annotations"]["evidence"].as_str()?;
-        let is_healthy = evidence.lines().any(|line| line.starts_with("healthy ") && line.contains("ZfsPoolDegraded"));
+        let is_healthy = evidence
+            .lines()
+            .any(|line| line.starts_with("healthy ") && line.contains("ZfsPoolDegraded"));
         (is_healthy && named("ZfsPoolDegraded").is_none()).then_some(())
     })?;
 
     let objects = node.shell("kubectl get podmonitor,prometheusrule -n gjallarhorn -o name")?;
     let log = node.shell("kubectl -n monitoring logs deployment/operator")?;
-    let refused: Vec<&str> =
-        log.lines().filter(|line| line.contains("skipping") || line.contains("level=error")).collect();
-    ensure!(objects.lines().count() >= 5 && refused.is_empty(), "{objects}\n{refused:#?}");
+    let refused: Vec<&str> = log
+        .lines()
+        .filter(|line| line.contains("skipping") || line.contains("level=error"))
+        .collect();
+    ensure!(
+        objects.lines().count() >= 5 && refused.is_empty(),
+        "{objects}\n{refused:#?}"
+    );
     Ok(())
 }

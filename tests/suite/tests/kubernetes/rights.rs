@@ -1,4 +1,5 @@
-//! Each role's pod with one permission less says what it lacks. `docs/kubernetes-permissions.md` has the messages.
+//! Each role's pod with one permission less says what it lacks. `docs/kubernetes-permissions.md`
+//! has the messages.
 
 use std::fmt::Write as _;
 
@@ -20,13 +21,26 @@ struct Case {
 }
 
 const fn case(role: &'static str, lacks: &'static str, template: &'static str) -> Case {
-    Case { role, lacks, template, values: "", pod: "{}", says: "" }
+    Case {
+        role,
+        lacks,
+        template,
+        values: "",
+        pod: "{}",
+        says: "",
+    }
 }
 
 /// A pod of the DaemonSet `exporter` without one of the folders of the host.
 macro_rules! without_mount {
     ($container:literal, $path:literal) => {
-        concat!("{containers: [{name: ", $container, ", volumeMounts: [{$patch: delete, mountPath: ", $path, "}]}]}")
+        concat!(
+            "{containers: [{name: ",
+            $container,
+            ", volumeMounts: [{$patch: delete, mountPath: ",
+            $path,
+            "}]}]}"
+        )
     };
 }
 
@@ -108,7 +122,8 @@ const CASES: &[Case] = &[
     },
 ];
 
-/// A host with a pool, the firmware of a Raspberry Pi and MicroK8s. Its devices have no driver, but can be opened or not.
+/// A host with a pool, the firmware of a Raspberry Pi and MicroK8s. Its devices have no driver, but
+/// can be opened or not.
 const HOST: &str = "
 python3 benches/lib/tree.py exporters/pi/fixtures/pi4.tree /var/lib/pi
 cp -r /var/lib/pi/. /var/lib/machine
@@ -150,11 +165,21 @@ kubectl apply -k /var/lib/case
 
 /// What the pod of a case says.
 fn message(node: &Node, case: &Case) -> Result<String> {
-    let Case { template, values, pod, says, .. } = case;
-    node.shell(&format!("template={template}\nvalues={values}\npod='{pod}'\n{START}"))?;
+    let Case {
+        template,
+        values,
+        pod,
+        says,
+        ..
+    } = case;
+    node.shell(&format!(
+        "template={template}\nvalues={values}\npod='{pod}'\n{START}"
+    ))?;
     let mut log = String::new();
     let found = until(says, PODS, || {
-        log = node.shell("kubectl -n rights logs --tail=-1 -l app.kubernetes.io/name=gjallarhorn").ok()?;
+        log = node
+            .shell("kubectl -n rights logs --tail=-1 -l app.kubernetes.io/name=gjallarhorn")
+            .ok()?;
         log.lines().find(|line| line.contains(says)).map(error_of)
     });
     found.map_err(|error| error.context(format!("{log}\n{}", pods(node))))
@@ -162,7 +187,9 @@ fn message(node: &Node, case: &Case) -> Result<String> {
 
 /// The text of the error in a line of the log, otherwise the whole line without its time.
 fn error_of(line: &str) -> String {
-    let error = line.split_once("error=\"").map(|(_, error)| error.trim_end_matches('"'));
+    let error = line
+        .split_once("error=\"")
+        .map(|(_, error)| error.trim_end_matches('"'));
     error
         .or_else(|| Some(line.strip_prefix("ts=")?.split_once(' ')?.1))
         .unwrap_or(line)
@@ -176,17 +203,31 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
     let node = start_node()?;
     set_pool(&node, "healthy")?;
     node.shell(HOST)?;
-    node.shell(&format!("kubectl apply --server-side -f '{}/backups'", provide("manifests.sh", &[])?))?;
+    node.shell(&format!(
+        "kubectl apply --server-side -f '{}/backups'",
+        provide("manifests.sh", &[])?
+    ))?;
     let mut page = String::from(
         "# Pods without a permission\n\nWhat the pods of the Helm chart log if one of their permissions is missing. A test starts each of them on \
          a real node and writes\nthis table: `GJALLARHORN_GOLDEN=write cargo test -p gjallarhorn-suite --test main kubernetes::rights -- --ignored`.\n\n\
          | role | without | message |\n|---|---|---|\n",
     );
     for case in CASES {
-        writeln!(page, "| {} | {} | `{}` |", case.role, case.lacks, message(&node, case)?.replace('`', "'"))?;
+        writeln!(
+            page,
+            "| {} | {} | `{}` |",
+            case.role,
+            case.lacks,
+            message(&node, case)?.replace('`', "'")
+        )?;
     }
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
-    let difference = golden::compare(&checkout().join("docs"), "kubernetes-permissions.md", &page, write)?;
+    let difference = golden::compare(
+        &checkout().join("docs"),
+        "kubernetes-permissions.md",
+        &page,
+        write,
+    )?;
     assert_eq!(difference, None, "{page}");
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! A Prometheus and an Alertmanager that somebody has set up before, in the shapes of `fixtures/monitoring-host`.
+//! A Prometheus and an Alertmanager that somebody has set up before, in the shapes of
+//! `fixtures/monitoring-host`.
 
 use std::collections::BTreeSet;
 
@@ -24,8 +25,12 @@ fn prepared(suite: &str) -> Result<Home> {
     home.first().shell(
         "apt-get update; apt-get install --yes --no-install-recommends prometheus{,-alertmanager,-node-exporter} ./dist/*.deb",
     )?;
-    home.first().shell(&format!("echo {} >url", home.discord.url()))?;
-    home.first().put(&checkout().join("tests/suite/fixtures/monitoring-host"), "/root")?;
+    home.first()
+        .shell(&format!("echo {} >url", home.discord.url()))?;
+    home.first().put(
+        &checkout().join("tests/suite/fixtures/monitoring-host"),
+        "/root",
+    )?;
     Ok(home)
 }
 
@@ -43,29 +48,52 @@ struct Shape<'a> {
 impl<'a> Shape<'a> {
     fn install(home: &'a Home, name: &str) -> Result<Self> {
         println!("==== {name}");
-        home.first().shell(&format!("monitoring-host/install.sh {name}"))?;
-        let (folder, alertmanager) =
-            if name == "file_sd" { ("/srv/monitoring", "9193/am") } else { ("/etc/prometheus", "9093") };
-        let mut shape =
-            Shape { home, folder, alertmanager, files: home.first().shell(FILES)?, alerts: BTreeSet::new() };
+        home.first()
+            .shell(&format!("monitoring-host/install.sh {name}"))?;
+        let (folder, alertmanager) = if name == "file_sd" {
+            ("/srv/monitoring", "9193/am")
+        } else {
+            ("/etc/prometheus", "9093")
+        };
+        let mut shape = Shape {
+            home,
+            folder,
+            alertmanager,
+            files: home.first().shell(FILES)?,
+            alerts: BTreeSet::new(),
+        };
         shape.alerts = shape.their_alerts()?;
         Ok(shape)
     }
 
-    /// Each of their five alerts in the running Alertmanager, with its receivers and whether it is inhibited.
+    /// Each of their five alerts in the running Alertmanager, with its receivers and whether it is
+    /// inhibited.
     fn their_alerts(&self) -> Result<BTreeSet<String>> {
-        let command = format!("curl -sf 'http://127.0.0.1:{}/api/v2/alerts?filter=owner=me'", self.alertmanager);
-        let alerts: Vec<Value> =
-            serde_json::from_str(&self.home.until(&command, |all| all.matches("fingerprint").count() == 5)?)?;
+        let command = format!(
+            "curl -sf 'http://127.0.0.1:{}/api/v2/alerts?filter=owner=me'",
+            self.alertmanager
+        );
+        let alerts: Vec<Value> = serde_json::from_str(
+            &self
+                .home
+                .until(&command, |all| all.matches("fingerprint").count() == 5)?,
+        )?;
         Ok(alerts
             .iter()
-            .map(|alert| format!("{} {} {}", alert["labels"], alert["receivers"], alert["status"]["state"]))
+            .map(|alert| {
+                format!(
+                    "{} {} {}",
+                    alert["labels"], alert["receivers"], alert["status"]["state"]
+                )
+            })
             .collect())
     }
 
     fn routed(&self, labels: &str) -> Result<String> {
-        let command =
-            format!("amtool config routes test --config.file={}/alertmanager.yml {labels} 2>/dev/null", self.folder);
+        let command = format!(
+            "amtool config routes test --config.file={}/alertmanager.yml {labels} 2>/dev/null",
+            self.folder
+        );
         Ok(self.home.first().shell(&command)?.trim().to_owned())
     }
 
@@ -83,28 +111,36 @@ impl<'a> Shape<'a> {
 
     fn is_as_before(&self) -> Result<()> {
         let now = self.home.first().shell(FILES)?;
-        let differing: Vec<_> =
-            (&BTreeSet::from_iter(now.lines()) ^ &BTreeSet::from_iter(self.files.lines())).into_iter().collect();
+        let differing: Vec<_> = (&BTreeSet::from_iter(now.lines())
+            ^ &BTreeSet::from_iter(self.files.lines()))
+            .into_iter()
+            .collect();
         ensure!(differing.is_empty(), "these differ: {differing:#?}");
         Ok(())
     }
 
-    /// Kills a command when it is about to make this system call for the n-th time. Returns its output; `None` if it ended before.
+    /// Kills a command when it is about to make this system call for the n-th time. Returns its
+    /// output; `None` if it ended before.
     fn killed(&self, command: &str, calls: &str, n: usize) -> Result<Option<String>> {
-        // This machine's strace runs among the processes of the host, so that the command is its child.
+        // This machine's strace runs among the processes of the host, so that the command is its
+        // child.
         let enter = self.home.first().enter();
-        let strace = Program::new("strace", "env").args(enter.split(' ').take(3)).args([
-            "--pid",
-            "strace",
-            "-qq",
-            "-o",
-            "/dev/null",
-        ]);
-        let strace = strace.arg(format!("--trace={calls}")).arg(format!("--inject={calls}:signal=KILL:when={n}"));
-        let mut running =
-            strace.args(enter.split(' ').filter(|word| *word != "--pid")).args(command.split(' ')).start()?;
+        let strace = Program::new("strace", "env")
+            .args(enter.split(' ').take(3))
+            .args(["--pid", "strace", "-qq", "-o", "/dev/null"]);
+        let strace = strace
+            .arg(format!("--trace={calls}"))
+            .arg(format!("--inject={calls}:signal=KILL:when={n}"));
+        let mut running = strace
+            .args(enter.split(' ').filter(|word| *word != "--pid"))
+            .args(command.split(' '))
+            .start()?;
         let status = running.ended(TIMEOUT)?;
-        ensure!(matches!(status.code(), None | Some(0 | 137)), "{command} failed:\n{}", running.log());
+        ensure!(
+            matches!(status.code(), None | Some(0 | 137)),
+            "{command} failed:\n{}",
+            running.log()
+        );
         Ok((!status.success()).then(|| running.log()))
     }
 }
@@ -133,11 +169,18 @@ fn relabelled_alerts_a_null_receiver_and_debians_job_are_judged_rightly() -> Res
     )?;
     let before = home.first().shell(FILES)?;
     let node = "warning: alerts from the node_exporter of pi-1 call their host `localhost`";
-    let said = home.says(SETUP, 0, &["4/5 delivered to phone", "`null` sends nothing"])?;
+    let said = home.says(
+        SETUP,
+        0,
+        &["4/5 delivered to phone", "`null` sends nothing"],
+    )?;
     home.until("gjallarhorn-router check; true", |said| said.contains(node))?;
     ensure!(!said.contains("your receiver too"));
     home.says(UNDO, 0, &["The setup is undone"])?;
-    ensure!(home.first().shell(FILES)? == before, "not all files are as they were");
+    ensure!(
+        home.first().shell(FILES)? == before,
+        "not all files are as they were"
+    );
     Ok(())
 }
 
@@ -150,34 +193,74 @@ fn each_shape(suite: &str) -> Result<()> {
             "stat -c %N {both}; stat -Lc '%U %G %a' {both}; grep -ho '#.*' {both} | grep -vE 'router setup|its own failure' || true"
         );
         let before = home.first().shell(&kept)?;
-        home.says(&format!("{SETUP} --dry-run"), 0, &["+++ ", "No file was changed"])?;
+        home.says(
+            &format!("{SETUP} --dry-run"),
+            0,
+            &["+++ ", "No file was changed"],
+        )?;
         shape.is_as_before()?;
 
         // The files must be readable by the servers whatever the umask is.
-        let said =
-            home.says(&format!("umask 077; {SETUP}"), 0, &["4/5 delivered to phone", "The setup is complete"])?;
-        ensure!(said.contains("lets other machines silence and send alerts"), "the open Alertmanager is not named");
-        ensure!(said.contains("scrapes it already") == (name == "file_sd"), "odin is scraped twice, or not at all");
-        ensure!(home.tests_that_rang() == number + 1, "{:#?}", home.discord.messages());
-        ensure!(shape.their_alerts()? == shape.alerts, "{:#?} became {:#?}", shape.alerts, shape.their_alerts()?);
-        ensure!(home.first().shell(&kept)? == before, "a comment, a link or a right was lost");
+        let said = home.says(
+            &format!("umask 077; {SETUP}"),
+            0,
+            &["4/5 delivered to phone", "The setup is complete"],
+        )?;
+        ensure!(
+            said.contains("lets other machines silence and send alerts"),
+            "the open Alertmanager is not named"
+        );
+        ensure!(
+            said.contains("scrapes it already") == (name == "file_sd"),
+            "odin is scraped twice, or not at all"
+        );
+        ensure!(
+            home.tests_that_rang() == number + 1,
+            "{:#?}",
+            home.discord.messages()
+        );
+        ensure!(
+            shape.their_alerts()? == shape.alerts,
+            "{:#?} became {:#?}",
+            shape.alerts,
+            shape.their_alerts()?
+        );
+        ensure!(
+            home.first().shell(&kept)? == before,
+            "a comment, a link or a right was lost"
+        );
         ensure!(shape.routed("alertname=Watchdog rules=gjallarhorn")? == "gjallarhorn");
         let has_default = matches!(name, "anchors" | "comments");
-        let receivers = if has_default { "default,gjallarhorn" } else { "gjallarhorn" };
+        let receivers = if has_default {
+            "default,gjallarhorn"
+        } else {
+            "gjallarhorn"
+        };
         ensure!(shape.routed("alertname=RouterDown rules=gjallarhorn")? == receivers);
         ensure!(said.contains("`default` sends nothing") != has_default);
         let muted = format!(
             "curl -sf 'http://127.0.0.1:{}/api/v2/alerts?filter=rules=gjallarhorn&active=false'",
             shape.alertmanager
         );
-        ensure!(home.first().shell(&muted)?.trim() == "[]", "one of their rules inhibits our alerts");
-        home.says(&format!("{SETUP} --dry-run"), 0, &["No file has to be changed"])?;
+        ensure!(
+            home.first().shell(&muted)?.trim() == "[]",
+            "one of their rules inhibits our alerts"
+        );
+        home.says(
+            &format!("{SETUP} --dry-run"),
+            0,
+            &["No file has to be changed"],
+        )?;
         if name == "anchors" {
             let grafana = "cat /etc/grafana/provisioning/*/gjallarhorn.yaml; ls /var/lib/gjallarhorn-dashboards";
             home.says(
                 grafana,
                 0,
-                &["url: \"http://127.0.0.1:9090\"", "path: /var/lib/gjallarhorn-dashboards", "zfs.json"],
+                &[
+                    "url: \"http://127.0.0.1:9090\"",
+                    "path: /var/lib/gjallarhorn-dashboards",
+                    "zfs.json",
+                ],
             )?;
         } else if name == "crlf" {
             home.says(&format!("cat {both} | grep -v $'\\r$'"), 1, &[])?;
@@ -189,7 +272,9 @@ fn each_shape(suite: &str) -> Result<()> {
     }
     let messages = home.discord.messages();
     ensure!(
-        messages.iter().all(|message| message.content().contains("test alert")),
+        messages
+            .iter()
+            .all(|message| message.content().contains("test alert")),
         "more than the test alerts came: {messages:#?}"
     );
     Ok(())
@@ -214,7 +299,8 @@ fn killed_at_any_step_it_leaves_files_that_load_and_can_be_undone() -> Result<()
             }
         }
         // The many rule files are the same for each shape, so the others find them written.
-        home.first().shell("gjallarhorn-router alerts apply || test -d /var/lib/gjallarhorn-rules")?;
+        home.first()
+            .shell("gjallarhorn-router alerts apply || test -d /var/lib/gjallarhorn-rules")?;
     }
     Ok(())
 }
@@ -230,7 +316,11 @@ fn a_slow_reload_is_not_called_a_refusal() -> Result<()> {
          mkfifo /proc/$(systemctl show -P MainPID prometheus)/root/tmp/slow",
     )?;
     shape.files = home.first().shell(FILES)?;
-    let said = home.says(SETUP, 1, &["Prometheus has not finished loading its configuration after 60 seconds"])?;
+    let said = home.says(
+        SETUP,
+        1,
+        &["Prometheus has not finished loading its configuration after 60 seconds"],
+    )?;
     ensure!(!said.contains("did not accept"), "{said}");
     shape.is_as_before()
 }
@@ -242,13 +332,30 @@ fn failures_and_later_edits_lose_nothing() -> Result<()> {
     let mut shape = Shape::install(home, "anchors")?;
 
     // Root's promtool can read this file, and Prometheus cannot.
-    home.first().shell("echo 'groups: []' | install -m 600 /dev/stdin /etc/prometheus/closed.rules.yml")?;
+    home.first()
+        .shell("echo 'groups: []' | install -m 600 /dev/stdin /etc/prometheus/closed.rules.yml")?;
     shape.files = home.first().shell(FILES)?;
-    home.says(SETUP, 1, &["Prometheus did not accept its configuration", "All files are as they were before"])?;
+    home.says(
+        SETUP,
+        1,
+        &[
+            "Prometheus did not accept its configuration",
+            "All files are as they were before",
+        ],
+    )?;
     shape.is_as_before()?;
-    home.says("curl -sf 127.0.0.1:9093/api/v2/receivers | grep gjallarhorn", 1, &[])?;
-    home.first().shell("echo 'groups: 1' >/etc/prometheus/closed.rules.yml")?;
-    home.says(SETUP, 1, &["prometheus.yml has a mistake already", "closed.rules.yml"])?;
+    home.says(
+        "curl -sf 127.0.0.1:9093/api/v2/receivers | grep gjallarhorn",
+        1,
+        &[],
+    )?;
+    home.first()
+        .shell("echo 'groups: 1' >/etc/prometheus/closed.rules.yml")?;
+    home.says(
+        SETUP,
+        1,
+        &["prometheus.yml has a mistake already", "closed.rules.yml"],
+    )?;
     home.first().shell("rm /etc/prometheus/closed.rules.yml")?;
     shape.files = home.first().shell(FILES)?;
 
@@ -267,20 +374,33 @@ fn failures_and_later_edits_lose_nothing() -> Result<()> {
     home.says(SETUP, 0, &["4/5 delivered to phone"])?;
     let later = "printf -- '# mine\\n- job_name: later\\n' >>/etc/prometheus/prometheus.yml; echo '- name: later' >>/etc/prometheus/alertmanager.yml";
     home.first().shell(later)?;
-    home.first().shell("echo 'house: [hosts]' >>/etc/gjallarhorn/alerts.yaml; gjallarhorn-router alerts apply")?;
+    home.first().shell(
+        "echo 'house: [hosts]' >>/etc/gjallarhorn/alerts.yaml; gjallarhorn-router alerts apply",
+    )?;
     home.says(
         UNDO,
         0,
-        &["prometheus.yml was changed after the setup", "alertmanager.yml was changed after the setup"],
+        &[
+            "prometheus.yml was changed after the setup",
+            "alertmanager.yml was changed after the setup",
+        ],
     )?;
     shape.loads()?;
     home.says("ls /var/lib/gjallarhorn-rules", 2, &["No such file"])?;
-    home.says("grep -c gjallarhorn /etc/prometheus/alertmanager.yml.before-undo", 0, &[])?;
-    home.says("diff monitoring-host/nested/prometheus.yml /etc/prometheus/prometheus.yml | grep '^[<>]'", 0, &[])
-        .and_then(|said| {
-            ensure!(said == "> # mine\n> - job_name: later\n", "{said}");
-            Ok(())
-        })?;
+    home.says(
+        "grep -c gjallarhorn /etc/prometheus/alertmanager.yml.before-undo",
+        0,
+        &[],
+    )?;
+    home.says(
+        "diff monitoring-host/nested/prometheus.yml /etc/prometheus/prometheus.yml | grep '^[<>]'",
+        0,
+        &[],
+    )
+    .and_then(|said| {
+        ensure!(said == "> # mine\n> - job_name: later\n", "{said}");
+        Ok(())
+    })?;
     home.says(
         "diff monitoring-host/nested/alertmanager.yml /etc/prometheus/alertmanager.yml | grep -c '^[<>]'",
         0,

@@ -1,4 +1,5 @@
-//! Four fresh hosts that were installed by the README fill a disk. Two of them have node_exporter too.
+//! Four fresh hosts that were installed by the README fill a disk. Two of them have node_exporter
+//! too.
 
 use std::time::Duration;
 
@@ -13,46 +14,96 @@ use crate::installed::{FILL, add_disk, follow_the_readme};
 #[ignore = "needs root and `make package`"]
 fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     let home = Home::boot("trixie", 4)?;
-    home.hosts.iter().try_for_each(|host| add_disk(host, "/var/data"))?;
+    home.hosts
+        .iter()
+        .try_for_each(|host| add_disk(host, "/var/data"))?;
     add_disk(&home.hosts[2], "/srv/films")?;
-    home.hosts[1].shell("apt-get update; apt-get install --yes --no-install-recommends prometheus-node-exporter")?;
+    home.hosts[1].shell(
+        "apt-get update; apt-get install --yes --no-install-recommends prometheus-node-exporter",
+    )?;
     follow_the_readme(&home.hosts, &home.discord.url())?;
     let query = |query: &str| format!("promtool query instant http://127.0.0.1:9090 '{query}'");
-    home.until(&query("count({__name__=~\".*_avail_bytes\",mountpoint=\"/var/data\"})"), |all| all.contains("=> 6 "))?;
+    home.until(
+        &query("count({__name__=~\".*_avail_bytes\",mountpoint=\"/var/data\"})"),
+        |all| all.contains("=> 6 "),
+    )?;
     for verb in ["check", "alerts"] {
-        let said = home.says(&format!("gjallarhorn-router {verb}"), 0, &["no data from pi-2, pi-3 for HostTooHot"])?;
-        ensure!(!said.contains("for HostDiskFull"), "every host has the host role");
-        ensure!(!said.contains("not checked"), "alerts arrive without node_exporter too");
+        let said = home.says(
+            &format!("gjallarhorn-router {verb}"),
+            0,
+            &["no data from pi-2, pi-3 for HostTooHot"],
+        )?;
+        ensure!(
+            !said.contains("for HostDiskFull"),
+            "every host has the host role"
+        );
+        ensure!(
+            !said.contains("not checked"),
+            "alerts arrive without node_exporter too"
+        );
     }
 
-    home.hosts.iter().try_for_each(|host| host.shell(FILL).map(drop))?;
+    home.hosts
+        .iter()
+        .try_for_each(|host| host.shell(FILL).map(drop))?;
     home.hosts[2].shell("mount -o remount,ro /srv/films")?;
     let rings = |name: &str| {
-        let is_it = |one: &Message| one.rang() && one.everything().contains(&format!("{name}: only 0.0 GiB left"));
+        let is_it = |one: &Message| {
+            one.rang()
+                && one
+                    .everything()
+                    .contains(&format!("{name}: only 0.0 GiB left"))
+        };
         home.discord.messages().into_iter().filter(is_it).count()
     };
-    NAMES.iter().try_for_each(|name| home.phone(&["🔴", name, "left on the system disk"]))?;
+    NAMES
+        .iter()
+        .try_for_each(|name| home.phone(&["🔴", name, "left on the system disk"]))?;
     ensure!(
-        home.discord.messages().iter().any(|one| one.everything().contains("du -xh \"/var/data\"")),
+        home.discord
+            .messages()
+            .iter()
+            .any(|one| one.everything().contains("du -xh \"/var/data\"")),
         "the wrong disk"
     );
-    home.until(&query("ALERTS{alertname=\"HostDiskReadOnly\"}"), |all| all.contains("/srv/films"))?;
-    home.says(&query("count(ALERTS{alertname=\"HostDiskFull\"})"), 0, &["=> 4 "])?;
-    home.says("curl -s pi-2:19134/explain/host", 0, &["HAS BECOME READ-ONLY"])?;
-    home.says("curl -s '127.0.0.1:19193/wall?part=1'", 0, &["disk 100", "RAM ", "load ", "MB/s"])?;
+    home.until(&query("ALERTS{alertname=\"HostDiskReadOnly\"}"), |all| {
+        all.contains("/srv/films")
+    })?;
+    home.says(
+        &query("count(ALERTS{alertname=\"HostDiskFull\"})"),
+        0,
+        &["=> 4 "],
+    )?;
+    home.says(
+        "curl -s pi-2:19134/explain/host",
+        0,
+        &["HAS BECOME READ-ONLY"],
+    )?;
+    home.says(
+        "curl -s '127.0.0.1:19193/wall?part=1'",
+        0,
+        &["disk 100", "RAM ", "load ", "MB/s"],
+    )?;
 
     // The host role takes over.
     home.hosts[1].shell("systemctl stop prometheus-node-exporter")?;
-    never("a second ring", Duration::from_secs(100), || NAMES.into_iter().find(|name| rings(name) != 1))?;
-    home.hosts.iter().try_for_each(|host| host.shell("rm /var/data/large").map(drop))?;
-    NAMES.iter().try_for_each(|name| home.phone(&["✅", name, "full disk alert cleared"]))?;
+    never("a second ring", Duration::from_secs(100), || {
+        NAMES.into_iter().find(|name| rings(name) != 1)
+    })?;
+    home.hosts
+        .iter()
+        .try_for_each(|host| host.shell("rm /var/data/large").map(drop))?;
+    NAMES
+        .iter()
+        .try_for_each(|name| home.phone(&["✅", name, "full disk alert cleared"]))?;
 
     home.hosts[3].shell(
         "sed -i '/^ExecStart=/s/$/ --role node --role house/' /usr/lib/systemd/system/gjallarhorn-exporter.service
         systemctl daemon-reload; systemctl restart gjallarhorn-exporter",
     )?;
-    let said =
-        home.until("gjallarhorn-router check", |said| said.contains("warning: no data from pi-3 for HostDiskFull"))?;
+    let said = home.until("gjallarhorn-router check", |said| {
+        said.contains("warning: no data from pi-3 for HostDiskFull")
+    })?;
     println!("{said}");
     Ok(())
 }

@@ -45,7 +45,10 @@ pub(super) enum Kind {
 
 impl Kind {
     pub(super) fn breaks_chain(&self) -> bool {
-        matches!(self, Kind::AlertmanagerDead | Kind::PrometheusDead | Kind::NoRules | Kind::OtherRules)
+        matches!(
+            self,
+            Kind::AlertmanagerDead | Kind::PrometheusDead | Kind::NoRules | Kind::OtherRules
+        )
     }
 
     pub(super) fn hides_others(&self) -> bool {
@@ -81,7 +84,8 @@ pub(super) enum Event {
     Reboot(Start),
     /// The disk of odin that has a standing warning gets another letter.
     NewLetter,
-    /// All hosts and the DNS server lose their power. The hosts start in this order, and DNS so many seconds after the last.
+    /// All hosts and the DNS server lose their power. The hosts start in this order, and DNS so
+    /// many seconds after the last.
     PowerCut {
         starts: Vec<Start>,
         dns_after: u64,
@@ -96,20 +100,36 @@ pub(super) enum Event {
 
 /// The two warnings that are never repaired.
 pub(super) fn standing() -> [Fault; 2] {
-    [(Host::Odin, "sda1"), (Host::Pi, "mmcblk0p2")]
-        .map(|(host, device)| Fault { host, kind: Kind::DiskErrors(device.into()) })
+    [(Host::Odin, "sda1"), (Host::Pi, "mmcblk0p2")].map(|(host, device)| Fault {
+        host,
+        kind: Kind::DiskErrors(device.into()),
+    })
 }
 
 /// So many events, with pauses between them.
 pub(super) fn seeded(seed: u64, count: usize) -> Vec<Event> {
-    let mut author = Author { dice: Dice::new(seed), faults: Vec::new(), has_guest: true, disks: 0 };
+    let mut author = Author {
+        dice: Dice::new(seed),
+        faults: Vec::new(),
+        has_guest: true,
+        disks: 0,
+    };
     let mut events = vec![Event::AllTold];
     let mut chosen = 0;
     while chosen < count {
         if let Some(event) = author.next() {
-            let boots = matches!(event, Event::PowerCut { .. } | Event::Reboot(Start { host: Host::Odin, .. }));
+            let boots = matches!(
+                event,
+                Event::PowerCut { .. }
+                    | Event::Reboot(Start {
+                        host: Host::Odin,
+                        ..
+                    })
+            );
             events.extend([Event::Pause(10 + author.dice.below(40)), event]);
-            events.extend((boots && author.running().contains(&Host::Odin)).then_some(Event::NewLetter));
+            events.extend(
+                (boots && author.running().contains(&Host::Odin)).then_some(Event::NewLetter),
+            );
             chosen += 1;
         }
     }
@@ -139,12 +159,20 @@ impl Author {
                 let kind = self.pick(&[Kind::Degraded, Kind::NoRedundancy]).clone();
                 self.fail(host, kind)
             }
-            10 if host != Host::Monitor && !self.faults.iter().any(|fault| fault.kind == Kind::Off) => {
+            10 if host != Host::Monitor
+                && !self.faults.iter().any(|fault| fault.kind == Kind::Off) =>
+            {
                 self.fail(host, Kind::Off)
             }
             11 if !is_broken => {
-                let kind =
-                    self.pick(&[Kind::AlertmanagerDead, Kind::PrometheusDead, Kind::NoRules, Kind::OtherRules]).clone();
+                let kind = self
+                    .pick(&[
+                        Kind::AlertmanagerDead,
+                        Kind::PrometheusDead,
+                        Kind::NoRules,
+                        Kind::OtherRules,
+                    ])
+                    .clone();
                 self.fail(Host::Monitor, kind)
             }
             12..=16 => self.repair(is_broken),
@@ -154,7 +182,11 @@ impl Author {
             22..=23 => Some(Event::Upgrade(host)),
             24..=25 if !is_broken && !self.has(Host::Guest, |_| true) => {
                 self.has_guest = !self.has_guest;
-                Some(if self.has_guest { Event::AddGuest } else { Event::RemoveGuest })
+                Some(if self.has_guest {
+                    Event::AddGuest
+                } else {
+                    Event::RemoveGuest
+                })
             }
             _ => None,
         }
@@ -165,12 +197,15 @@ impl Author {
     }
 
     fn has(&self, host: Host, is_meant: impl Fn(&Kind) -> bool) -> bool {
-        self.faults.iter().any(|fault| fault.host == host && is_meant(&fault.kind))
+        self.faults
+            .iter()
+            .any(|fault| fault.host == host && is_meant(&fault.kind))
     }
 
     fn running(&self) -> Vec<Host> {
-        let runs =
-            |host: &Host| (*host != Host::Guest || self.has_guest) && !self.has(*host, |kind| *kind == Kind::Off);
+        let runs = |host: &Host| {
+            (*host != Host::Guest || self.has_guest) && !self.has(*host, |kind| *kind == Kind::Off)
+        };
         Host::ALL.into_iter().filter(runs).collect()
     }
 
@@ -191,7 +226,10 @@ impl Author {
     }
 
     fn start(&mut self, host: Host) -> Start {
-        Start { host, address_after: *self.pick(&[0, 6, 30, 30]) }
+        Start {
+            host,
+            address_after: *self.pick(&[0, 6, 30, 30]),
+        }
     }
 
     fn power_cut(&mut self) -> Event {
@@ -200,6 +238,9 @@ impl Author {
             let host = hosts.remove(self.dice.below(hosts.len() as u64) as usize);
             starts.push(self.start(host));
         }
-        Event::PowerCut { starts, dns_after: *self.pick(&[0, 20, 45]) }
+        Event::PowerCut {
+            starts,
+            dns_after: *self.pick(&[0, 20, 45]),
+        }
     }
 }

@@ -61,23 +61,39 @@ impl Fault {
             Kind::Degraded | Kind::NoRedundancy => "pool tank",
             Kind::DiskFull => "disk",
             Kind::Off => "exporter",
-            _ => return ["alertmanager", "prometheus", "rules"].iter().any(|word| text.to_lowercase().contains(word)),
+            _ => {
+                return ["alertmanager", "prometheus", "rules"]
+                    .iter()
+                    .any(|word| text.to_lowercase().contains(word));
+            }
         };
         text.contains(self.host.name()) && text.contains(thing)
     }
 
-    /// Whether a message tells a person of it. A digest has no room in its line, so its list counts.
+    /// Whether a message tells a person of it. A digest has no room in its line, so its list
+    /// counts.
     fn is_told_by(&self, line: &Line) -> bool {
         let is_digest = line.text.contains(" alerts") && line.text.contains("First: ");
-        let is_listed = is_digest && line.body.split(['\n', '\\']).any(|row| self.is_subject_of(row));
+        let is_listed = is_digest
+            && line
+                .body
+                .split(['\n', '\\'])
+                .any(|row| self.is_subject_of(row));
         let must_be_red = self.kind.breaks_chain() || self.kind == Kind::NoRedundancy;
-        line.rang && (self.is_subject_of(&line.text) || is_listed) && (line.text.contains('🔴') || !must_be_red)
+        line.rang
+            && (self.is_subject_of(&line.text) || is_listed)
+            && (line.text.contains('🔴') || !must_be_red)
     }
 }
 
 impl History {
     pub(super) fn new(began: u64) -> History {
-        History { began, faults: Vec::new(), outages: Vec::new(), notes: Vec::new() }
+        History {
+            began,
+            faults: Vec::new(),
+            outages: Vec::new(),
+            notes: Vec::new(),
+        }
     }
 
     /// Records a line for the transcript, and returns it with its time.
@@ -87,7 +103,13 @@ impl History {
     }
 
     pub(super) fn begin(&mut self, fault: Fault, at: u64) {
-        self.faults.push((fault, Period { from: at, until: u64::MAX }));
+        self.faults.push((
+            fault,
+            Period {
+                from: at,
+                until: u64::MAX,
+            },
+        ));
     }
 
     pub(super) fn end(&mut self, fault: &Fault, at: u64) {
@@ -97,24 +119,47 @@ impl History {
     }
 
     pub(super) fn standing(&self) -> impl Iterator<Item = &Fault> {
-        self.faults.iter().filter(|(_, period)| period.until == u64::MAX).map(|(fault, _)| fault)
+        self.faults
+            .iter()
+            .filter(|(_, period)| period.until == u64::MAX)
+            .map(|(fault, _)| fault)
     }
 
     /// Whether each of these faults was told on both targets, or is overdue.
-    pub(super) fn is_settled(&self, lines: &[Line], now: u64, is_meant: impl Fn(&Fault) -> bool) -> bool {
-        self.faults.iter().filter(|(fault, _)| is_meant(fault)).all(|(fault, period)| {
-            let is_told = |target| self.told_at(fault, *period, target, lines).is_some();
-            [Target::Discord, Target::Mail].into_iter().all(is_told) || now > self.due(fault, *period).1
-        })
+    pub(super) fn is_settled(
+        &self,
+        lines: &[Line],
+        now: u64,
+        is_meant: impl Fn(&Fault) -> bool,
+    ) -> bool {
+        self.faults
+            .iter()
+            .filter(|(fault, _)| is_meant(fault))
+            .all(|(fault, period)| {
+                let is_told = |target| self.told_at(fault, *period, target, lines).is_some();
+                [Target::Discord, Target::Mail].into_iter().all(is_told)
+                    || now > self.due(fault, *period).1
+            })
     }
 
-    /// Since when nothing was in the way of a fault, and when it had to be told. Each obstacle starts its allowance anew.
+    /// Since when nothing was in the way of a fault, and when it had to be told. Each obstacle
+    /// starts its allowance anew.
     fn due(&self, fault: &Fault, period: Period) -> (u64, u64) {
-        let outages = self.outages.iter().filter(|outage| [Host::Monitor, fault.host].contains(&outage.host));
-        let hides = |other: &Fault| other.kind.breaks_chain() || (other.kind == Kind::Off && other.host == fault.host);
-        let others = self.faults.iter().filter(|(other, _)| other != fault && hides(other));
-        let mut obstacles: Vec<Period> =
-            outages.map(|outage| outage.period).chain(others.map(|other| other.1)).collect();
+        let outages = self
+            .outages
+            .iter()
+            .filter(|outage| [Host::Monitor, fault.host].contains(&outage.host));
+        let hides = |other: &Fault| {
+            other.kind.breaks_chain() || (other.kind == Kind::Off && other.host == fault.host)
+        };
+        let others = self
+            .faults
+            .iter()
+            .filter(|(other, _)| other != fault && hides(other));
+        let mut obstacles: Vec<Period> = outages
+            .map(|outage| outage.period)
+            .chain(others.map(|other| other.1))
+            .collect();
         obstacles.sort_by_key(|obstacle| obstacle.from);
         let mut clear = period.from;
         for obstacle in obstacles {
@@ -127,24 +172,46 @@ impl History {
 
     /// The standing warnings may be told while `setup` still runs.
     fn earliest(&self, period: Period) -> u64 {
-        if period.from <= self.began + 1 { 0 } else { period.from }
+        if period.from <= self.began + 1 {
+            0
+        } else {
+            period.from
+        }
     }
 
-    fn told_at(&self, fault: &Fault, period: Period, target: Target, lines: &[Line]) -> Option<u64> {
-        let mut later = lines
-            .iter()
-            .filter(|line| line.target == target && (self.earliest(period)..=period.until).contains(&line.at));
-        later.find(|line| fault.is_told_by(line)).map(|line| line.at)
+    fn told_at(
+        &self,
+        fault: &Fault,
+        period: Period,
+        target: Target,
+        lines: &[Line],
+    ) -> Option<u64> {
+        let mut later = lines.iter().filter(|line| {
+            line.target == target && (self.earliest(period)..=period.until).contains(&line.at)
+        });
+        later
+            .find(|line| fault.is_told_by(line))
+            .map(|line| line.at)
     }
 
     pub(super) fn judge(&self, lines: &[Line]) -> Verdict {
         let (untold, waits) = self.untold(lines);
-        let false_ends: Vec<&Line> = lines.iter().filter(|line| self.is_false_end(line, lines)).collect();
-        let rings: Vec<&Line> = lines.iter().filter(|line| line.rang && line.target == Target::Discord).collect();
-        let groundless: Vec<&Line> = lines.iter().filter(|line| line.rang && !self.has_ground(line)).collect();
+        let false_ends: Vec<&Line> = lines
+            .iter()
+            .filter(|line| self.is_false_end(line, lines))
+            .collect();
+        let rings: Vec<&Line> = lines
+            .iter()
+            .filter(|line| line.rang && line.target == Target::Discord)
+            .collect();
+        let groundless: Vec<&Line> = lines
+            .iter()
+            .filter(|line| line.rang && !self.has_ground(line))
+            .collect();
         let is_first = |line: &Line| {
             self.faults.iter().any(|(fault, period)| {
-                fault.is_told_by(line) && self.told_at(fault, *period, line.target, lines) == Some(line.at)
+                fault.is_told_by(line)
+                    && self.told_at(fault, *period, line.target, lines) == Some(line.at)
             })
         };
         let needless = rings.iter().filter(|line| !is_first(line)).count();
@@ -152,7 +219,10 @@ impl History {
         let mut all = self.notes.clone();
         all.extend(lines.iter().map(|line| (line.at, describe(line))));
         all.sort_by_key(|(at, _)| *at);
-        let mut transcript: Vec<String> = all.iter().map(|(at, text)| format!("{} {text}", self.clock(*at))).collect();
+        let mut transcript: Vec<String> = all
+            .iter()
+            .map(|(at, text)| format!("{} {text}", self.clock(*at)))
+            .collect();
         transcript.extend(waits);
         transcript.push(format!(
             "{} events, {} faults: {} untold, {} false ✅, {} rings on Discord, {needless} of them needless, {} messages without a fault",
@@ -164,17 +234,28 @@ impl History {
             groundless.len()
         ));
         let mut mistakes = untold;
-        for (what, lines) in [("a false ✅", false_ends), ("a ring without a fault", groundless)] {
-            mistakes.extend(lines.iter().map(|line| format!("{what}: {} {}", self.clock(line.at), describe(line))));
+        for (what, lines) in [
+            ("a false ✅", false_ends),
+            ("a ring without a fault", groundless),
+        ] {
+            mistakes.extend(
+                lines
+                    .iter()
+                    .map(|line| format!("{what}: {} {}", self.clock(line.at), describe(line))),
+            );
         }
-        Verdict { transcript: transcript.join("\n"), mistakes }
+        Verdict {
+            transcript: transcript.join("\n"),
+            mistakes,
+        }
     }
 
     /// The faults that a target did not get in time, and how long the others took.
     fn untold(&self, lines: &[Line]) -> (Vec<String>, Vec<String>) {
         let (mut untold, mut waits) = (Vec::new(), Vec::new());
         for (fault, period) in &self.faults {
-            let told = [Target::Discord, Target::Mail].map(|target| self.told_at(fault, *period, target, lines));
+            let told = [Target::Discord, Target::Mail]
+                .map(|target| self.told_at(fault, *period, target, lines));
             let (since, (_, due)) = (self.clock(period.from), self.due(fault, *period));
             match told {
                 [Some(discord), Some(mail)] if discord.max(mail) <= due => {
@@ -183,21 +264,29 @@ impl History {
                         discord.max(mail).saturating_sub(period.from)
                     ));
                 }
-                _ => untold
-                    .push(format!("untold: {since} {fault:?}, due at {}; Discord and mail: {told:?}", self.clock(due))),
+                _ => untold.push(format!(
+                    "untold: {since} {fault:?}, due at {}; Discord and mail: {told:?}",
+                    self.clock(due)
+                )),
             }
         }
         (untold, waits)
     }
 
-    /// A ✅ about a fault that stands, or on the message that told of one. Before it was told, a ✅ may be about an earlier fault.
+    /// A ✅ about a fault that stands, or on the message that told of one. Before it was told, a ✅
+    /// may be about an earlier fault.
     fn is_false_end(&self, line: &Line, lines: &[Line]) -> bool {
         line.text.starts_with('✅')
             && self.faults.iter().any(|(fault, period)| {
-                let is_known = self.told_at(fault, *period, line.target, lines).is_some_and(|told| told < line.at);
-                let is_first_fault =
-                    !self.faults.iter().any(|(other, earlier)| earlier.from < period.from && other.host == fault.host);
-                let stands = (period.from..period.until).contains(&line.at) && (is_known || is_first_fault);
+                let is_known = self
+                    .told_at(fault, *period, line.target, lines)
+                    .is_some_and(|told| told < line.at);
+                let is_first_fault = !self
+                    .faults
+                    .iter()
+                    .any(|(other, earlier)| earlier.from < period.from && other.host == fault.host);
+                let stands =
+                    (period.from..period.until).contains(&line.at) && (is_known || is_first_fault);
                 stands && (fault.is_subject_of(&line.text) || fault.is_subject_of(&line.first))
             })
     }
@@ -217,15 +306,29 @@ impl History {
 }
 
 fn describe(line: &Line) -> String {
-    format!("    {:?}{}: {}", line.target, if line.rang { ", rang" } else { "" }, line.text)
+    format!(
+        "    {:?}{}: {}",
+        line.target,
+        if line.rang { ", rang" } else { "" },
+        line.text
+    )
 }
 
 #[test]
 fn the_judge_finds_each_kind_of_mistake() {
     let mistakes = |outage: Option<Period>, shown: &[(u64, bool, &str)]| {
         let mut history = History::new(0);
-        history.begin(Fault { host: Host::Odin, kind: Kind::DiskErrors("sdb1".into()) }, 100);
-        history.outages.extend(outage.map(|period| Outage { host: Host::Monitor, period }));
+        history.begin(
+            Fault {
+                host: Host::Odin,
+                kind: Kind::DiskErrors("sdb1".into()),
+            },
+            100,
+        );
+        history.outages.extend(outage.map(|period| Outage {
+            host: Host::Monitor,
+            period,
+        }));
         let line = |(at, rang, text): (u64, bool, &str), target| Line {
             at,
             target,
@@ -234,17 +337,47 @@ fn the_judge_finds_each_kind_of_mistake() {
             body: String::new(),
             rang,
         };
-        let lines: Vec<Line> =
-            shown.iter().flat_map(|one| [line(*one, Target::Discord), line(*one, Target::Mail)]).collect();
+        let lines: Vec<Line> = shown
+            .iter()
+            .flat_map(|one| [line(*one, Target::Discord), line(*one, Target::Mail)])
+            .collect();
         let mistakes = history.judge(&lines).mistakes;
-        mistakes.first().and_then(|mistake| mistake.split(':').next()).unwrap_or_default().to_owned()
+        mistakes
+            .first()
+            .and_then(|mistake| mistake.split(':').next())
+            .unwrap_or_default()
+            .to_owned()
     };
     let told = "🟠 odin: disk sdb1 has errors";
     assert_eq!(mistakes(None, &[(200, true, told)]), "");
     assert_eq!(mistakes(None, &[(200, false, told)]), "untold");
-    assert_eq!(mistakes(None, &[(200, true, "🟠 odin: disk sda1 has errors and 1 more")]), "untold");
+    assert_eq!(
+        mistakes(
+            None,
+            &[(200, true, "🟠 odin: disk sda1 has errors and 1 more")]
+        ),
+        "untold"
+    );
     assert_eq!(mistakes(None, &[(500, true, told)]), "untold");
-    assert_eq!(mistakes(Some(Period::closed(150, 300)), &[(500, true, told)]), "");
-    assert_eq!(mistakes(None, &[(200, true, told), (300, false, "✅ odin: disk sdb1, cleared")]), "a false ✅");
-    assert_eq!(mistakes(None, &[(200, true, told), (300, true, "🔴 pi-2: pool tank")]), "a ring without a fault");
+    assert_eq!(
+        mistakes(Some(Period::closed(150, 300)), &[(500, true, told)]),
+        ""
+    );
+    assert_eq!(
+        mistakes(
+            None,
+            &[
+                (200, true, told),
+                (300, false, "✅ odin: disk sdb1, cleared")
+            ]
+        ),
+        "a false ✅"
+    );
+    assert_eq!(
+        mistakes(
+            None,
+            &[(200, true, told), (300, true, "🔴 pi-2: pool tank")]
+        ),
+        "a ring without a fault"
+    );
 }

@@ -37,28 +37,45 @@ pub(super) struct Phone {
 impl Phone {
     pub(super) fn start(address: Ipv4Addr) -> Result<Phone> {
         let discord = Peer::start_at((address, 0).into(), Limits::documented())?;
-        Ok(Phone { discord, mail: Scripted::start_at(address)?, started: unix_now() })
+        Ok(Phone {
+            discord,
+            mail: Scripted::start_at(address)?,
+            started: unix_now(),
+        })
     }
 
     /// All but the tests of `setup`, the oldest first.
     pub(super) fn lines(&self) -> Vec<Line> {
         let mut lines = Vec::new();
         for message in self.discord.messages() {
-            lines.extend(message.versions.iter().enumerate().map(|(number, version)| Line {
-                at: self.started + version.at.as_secs(),
-                target: Target::Discord,
-                text: first_line(version.content()),
-                first: first_line(message.first_content()),
-                body: version.body["embeds"].to_string(),
-                rang: number == 0 && message.rang(),
-            }));
+            lines.extend(
+                message
+                    .versions
+                    .iter()
+                    .enumerate()
+                    .map(|(number, version)| Line {
+                        at: self.started + version.at.as_secs(),
+                        target: Target::Discord,
+                        text: first_line(version.content()),
+                        first: first_line(message.first_content()),
+                        body: version.body["embeds"].to_string(),
+                        rang: number == 0 && message.rang(),
+                    }),
+            );
         }
         for (at, mail) in self.mail.arrivals() {
             let body = mail.part("text/plain").unwrap_or_default();
             let text = first_line(&body);
             // A mail about an end or about missing data takes the place of an edit.
             let rang = text.starts_with(['🔴', '🟠']);
-            lines.push(Line { at, target: Target::Mail, first: text.clone(), text, body, rang });
+            lines.push(Line {
+                at,
+                target: Target::Mail,
+                first: text.clone(),
+                text,
+                body,
+                rang,
+            });
         }
         lines.retain(|line| !line.first.contains("test alert"));
         // The recorded pool gets older, so that is true of it.
@@ -66,7 +83,9 @@ impl Phone {
         // A container has the clock of the machine that runs the test.
         lines.retain(|line| !line.first.contains("clock is not synchronised"));
         // It also sees the file system that another test damages on that machine.
-        lines.retain(|line| !(line.first.contains("pi-1: disk loop") && line.first.contains("has errors")));
+        lines.retain(|line| {
+            !(line.first.contains("pi-1: disk loop") && line.first.contains("has errors"))
+        });
         lines.sort_by_key(|line| line.at);
         lines
     }

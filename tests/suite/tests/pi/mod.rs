@@ -1,4 +1,5 @@
-//! The exporter on an emulated Raspberry Pi: the firmware's answers and permissions, a firmware that hangs, and swap.
+//! The exporter on an emulated Raspberry Pi: the firmware's answers and permissions, a firmware
+//! that hangs, and swap.
 //!
 //! It is the same program as on a real board, built for arm64, and runs as its own user.
 
@@ -47,27 +48,34 @@ impl ExporterBoard {
         let pi = Pi::start("odrerir", &[(port, BOARD_PORT)], &[(&exporter, EXPORTER)])?;
         // Makes the board a Kubernetes node, where swap must be off.
         pi.shell("mkdir -p /var/lib/kubelet")?;
-        Ok(Self { pi, port, _turn: turn })
+        Ok(Self {
+            pi,
+            port,
+            _turn: turn,
+        })
     }
 
     /// Starts the exporter as a user and waits until it answers.
     fn serve(&self, user: &str) -> Result<()> {
         let home = format!("/tmp/{user}");
-        let line = format!("{EXPORTER} serve --role pi --role node --config /etc/exporter.yml --state-dir {home}");
+        let line = format!(
+            "{EXPORTER} serve --role pi --role node --config /etc/exporter.yml --state-dir {home}"
+        );
         self.pi.shell(&format!(
             "printf '{CONFIG}\n' >/etc/exporter.yml; mkdir -p {home}; chown {user} {home}
              su {user} -c 'exec {line} --web.listen-address 0.0.0.0:{BOARD_PORT}' >/run/exporter.log 2>&1 &
              echo $! >/run/exporter.pid"
         ))?;
-        let ready = until("the exporter on the board", TIMEOUT, || self.page().ok().map(drop));
+        let ready = until("the exporter on the board", TIMEOUT, || {
+            self.page().ok().map(drop)
+        });
         ready.with_context(|| self.log())
     }
 
     /// Sends SIGTERM to the exporter and waits up to five seconds for its end.
     fn stop(&self) -> Result<()> {
         self.pi.shell("kill -TERM $(cat /run/exporter.pid)")?;
-        let ended =
-            "p=$(cat /run/exporter.pid); for i in $(seq 50); do [ -d /proc/$p ] || exit 0; sleep 0.1; done; exit 1";
+        let ended = "p=$(cat /run/exporter.pid); for i in $(seq 50); do [ -d /proc/$p ] || exit 0; sleep 0.1; done; exit 1";
         self.pi.shell(ended).map(drop).with_context(|| self.log())
     }
 
@@ -80,13 +88,24 @@ impl ExporterBoard {
     }
 
     /// Waits until a sample has a value, and returns that page.
-    fn wait_for_sample(&self, family: &str, labels: &[&str], wanted: impl Fn(f64) -> bool) -> Result<Page> {
-        self.wait_for_page(&format!("{family} {labels:?}"), |page| page.value(family, labels).is_some_and(&wanted))
+    fn wait_for_sample(
+        &self,
+        family: &str,
+        labels: &[&str],
+        wanted: impl Fn(f64) -> bool,
+    ) -> Result<Page> {
+        self.wait_for_page(&format!("{family} {labels:?}"), |page| {
+            page.value(family, labels).is_some_and(&wanted)
+        })
     }
 
     /// Waits until a source of the pi role has a state, and returns that page.
     fn wait_for_state(&self, source: &str, state: &str) -> Result<Page> {
-        let labels = ["role=\"pi\"".to_owned(), format!("source=\"{source}\""), format!("state=\"{state}\"")];
+        let labels = [
+            "role=\"pi\"".to_owned(),
+            format!("source=\"{source}\""),
+            format!("state=\"{state}\""),
+        ];
         let labels: Vec<&str> = labels.iter().map(String::as_str).collect();
         self.wait_for_sample("gjallarhorn_source_state", &labels, |is| is == 1.0)
     }
@@ -95,8 +114,10 @@ impl ExporterBoard {
     fn wait_for_page(&self, what: &str, wanted: impl Fn(&Page) -> bool) -> Result<Page> {
         until(what, TIMEOUT, || self.page().ok().filter(&wanted)).with_context(|| {
             let page = self.page().map(|page| page.text).unwrap_or_default();
-            let lines: Vec<&str> =
-                page.lines().filter(|line| !line.starts_with('#') && !line.ends_with(" 0")).collect();
+            let lines: Vec<&str> = page
+                .lines()
+                .filter(|line| !line.starts_with('#') && !line.ends_with(" 0"))
+                .collect();
             format!("{}\n{}", lines.join("\n"), self.log())
         })
     }
@@ -104,8 +125,19 @@ impl ExporterBoard {
     /// Waits until the firmware has got `more` questions.
     fn wait_for_questions(&self, more: usize) -> Result<()> {
         let before = self.pi.asked()?.len();
-        let asked = || self.pi.asked().ok().filter(|asked| asked.len() >= before + more).map(drop);
-        until(&format!("{more} more questions to the firmware"), TIMEOUT, asked).with_context(|| self.log())
+        let asked = || {
+            self.pi
+                .asked()
+                .ok()
+                .filter(|asked| asked.len() >= before + more)
+                .map(drop)
+        };
+        until(
+            &format!("{more} more questions to the firmware"),
+            TIMEOUT,
+            asked,
+        )
+        .with_context(|| self.log())
     }
 
     /// Checks that the firmware got no question that writes.

@@ -1,6 +1,9 @@
 //! Swap that is turned on and off, what turns it on at boot, and the runbook that disables it.
 
-#![expect(clippy::disallowed_methods, reason = "the runbook is a file of this checkout")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the runbook is a file of this checkout"
+)]
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Page, World};
@@ -15,28 +18,41 @@ const SWAP_OFF: &[&str] = &["check=\"swap_off\""];
 const STAYS_OFF: &[&str] = &["check=\"swap_stays_off\""];
 
 fn page_of_the_runbook() -> Result<String> {
-    std::fs::read_to_string(checkout().join("rules/runbooks/NodeSwapOn.md")).context("read the runbook")
+    std::fs::read_to_string(checkout().join("rules/runbooks/NodeSwapOn.md"))
+        .context("read the runbook")
 }
 
 /// Runs the commands of the runbook for a cause of swap, as root in a shell.
 fn follow(pi: &Pi, page: &str, cause: &str) -> Result<()> {
-    let commands =
-        runbook::commands(page, cause).with_context(|| format!("the runbook has no commands for {cause}"))?;
+    let commands = runbook::commands(page, cause)
+        .with_context(|| format!("the runbook has no commands for {cause}"))?;
     pi.shell(&format!("set -e\n{commands}")).map(drop)
 }
 
 /// Waits for a page on which swap was read after `time` of the board's clock.
 fn page_after(board: &ExporterBoard, time: f64) -> Result<Page> {
-    let read_at = |page: &Page| page.value("gjallarhorn_source_last_success_timestamp_seconds", &["source=\"swaps\""]);
+    let read_at = |page: &Page| {
+        page.value(
+            "gjallarhorn_source_last_success_timestamp_seconds",
+            &["source=\"swaps\""],
+        )
+    };
     until("a later reading of swap", TIMEOUT, || {
-        board.page().ok().filter(|page| read_at(page).is_some_and(|read| read > time))
+        board
+            .page()
+            .ok()
+            .filter(|page| read_at(page).is_some_and(|read| read > time))
     })
 }
 
 /// Runs a command on the board and returns the time of its end there.
 fn run_at(board: &ExporterBoard, line: &str) -> Result<f64> {
     let printed = board.pi.shell(&format!("set -e; {line} >&2; now"))?;
-    printed.lines().last().and_then(|time| time.parse().ok()).with_context(|| format!("no time in {printed}"))
+    printed
+        .lines()
+        .last()
+        .and_then(|time| time.parse().ok())
+        .with_context(|| format!("no time in {printed}"))
 }
 
 #[test]
@@ -46,7 +62,11 @@ fn swap_and_its_cause_are_reported_by_the_next_poll() -> Result<()> {
     board.pi.shell("installed rpi_swap")?;
     board.serve(VIDEO_USER)?;
     let before = board.wait_for_sample("node_conformity_ok", SWAP_OFF, |ok| ok == 1.0)?;
-    assert_eq!(before.need("node_conformity_ok", STAYS_OFF)?, 0.0, "rpi-swap is installed and turns swap on at boot");
+    assert_eq!(
+        before.need("node_conformity_ok", STAYS_OFF)?,
+        0.0,
+        "rpi-swap is installed and turns swap on at boot"
+    );
     let on = page_after(&board, run_at(&board, "rpi-swap")?)?;
     assert_eq!(on.need("node_conformity_ok", SWAP_OFF)?, 0.0);
     let zram = ["device=\"/dev/zram0\"", "kind=\"zram\"", "by=\"rpi_swap\""];
@@ -80,14 +100,31 @@ fn the_runbook_disables_every_cause_of_swap() -> Result<()> {
     ensure!(restorers.len() >= 9, "the runbook has only {restorers:?}");
     for restorer in restorers {
         board.pi.shell(&format!("installed {restorer}"))?;
-        let installed = Page { text: board.pi.shell(&once)? };
+        let installed = Page {
+            text: board.pi.shell(&once)?,
+        };
         let by = format!("by=\"{restorer}\"");
         assert_eq!(installed.need("node_conformity_swap_at_boot", &[&by])?, 1.0);
-        assert_eq!(installed.need("node_conformity_ok", STAYS_OFF)?, 0.0, "{restorer}");
+        assert_eq!(
+            installed.need("node_conformity_ok", STAYS_OFF)?,
+            0.0,
+            "{restorer}"
+        );
         follow(&board.pi, &page, restorer)?;
-        let disabled = Page { text: board.pi.shell(&once)? };
-        assert_eq!(disabled.value("node_conformity_swap_at_boot", &[]), None, "after {restorer}: {}", disabled.text);
-        assert_eq!(disabled.need("node_conformity_ok", STAYS_OFF)?, 1.0, "{restorer}");
+        let disabled = Page {
+            text: board.pi.shell(&once)?,
+        };
+        assert_eq!(
+            disabled.value("node_conformity_swap_at_boot", &[]),
+            None,
+            "after {restorer}: {}",
+            disabled.text
+        );
+        assert_eq!(
+            disabled.need("node_conformity_ok", STAYS_OFF)?,
+            1.0,
+            "{restorer}"
+        );
     }
     Ok(())
 }
@@ -100,20 +137,32 @@ fn the_notification_for_swap_names_its_cause_and_is_edited_at_the_end() -> Resul
     board.serve(VIDEO_USER)?;
     let world = World::start(board.port, "odrerir")?;
     until("Prometheus to see the board without swap", TIMEOUT, || {
-        world.prometheus.value("node_conformity_ok{check=\"swap_off\"}").ok().flatten().filter(|ok| *ok == 1.0)
+        world
+            .prometheus
+            .value("node_conformity_ok{check=\"swap_off\"}")
+            .ok()
+            .flatten()
+            .filter(|ok| *ok == 1.0)
     })?;
 
     board.pi.shell("rpi-swap")?;
     let line = "🟠 odrerir: swap is on again (zram0, brought back by rpi-swap)";
-    let message = world.phone("the message about swap", |message| message.content().lines().next() == Some(line))?;
+    let message = world.phone("the message about swap", |message| {
+        message.content().lines().next() == Some(line)
+    })?;
     assert!(message.rang());
 
     follow(&board.pi, &page_of_the_runbook()?, "rpi_swap")?;
-    let over =
-        world.phone("its end", |edited| edited.id == message.id && edited.content().starts_with("✅ odrerir: swap"))?;
+    let over = world.phone("its end", |edited| {
+        edited.id == message.id && edited.content().starts_with("✅ odrerir: swap")
+    })?;
     assert!(over.edits() > 0, "the same message is edited");
     board.pi.shell("rpi-swap")?;
-    assert_eq!(board.pi.shell("tail -n +2 /proc/swaps")?, "", "swap is off after the next boot");
+    assert_eq!(
+        board.pi.shell("tail -n +2 /proc/swaps")?,
+        "",
+        "swap is off after the next boot"
+    );
     board.wait_for_sample("node_conformity_ok", STAYS_OFF, |ok| ok == 1.0)?;
     assert_eq!(world.discord.tally().refused, 0);
     Ok(())

@@ -1,4 +1,5 @@
-//! The files of a stopped voter are damaged in several ways. Its exporter says so only where the real dqlite does not start.
+//! The files of a stopped voter are damaged in several ways. Its exporter says so only where the
+//! real dqlite does not start.
 
 use std::time::Duration;
 
@@ -37,26 +38,45 @@ const DAMAGES: [(&str, bool); 10] = [
 fn files_are_called_damaged_if_dqlite_refuses_them() -> Result<()> {
     let (mut cluster, copy) = (Cluster::start(3)?, temporary()?);
     let (folder, address) = (cluster.node(3)?.data_folder(), cluster.node(3)?.address());
-    let shell =
-        |commands: &str| Program::new("sh", "sh").args(["-ec", commands]).arg(copy.path()).within(&folder).run(TIMEOUT);
+    let shell = |commands: &str| {
+        Program::new("sh", "sh")
+            .args(["-ec", commands])
+            .arg(copy.path())
+            .within(&folder)
+            .run(TIMEOUT)
+    };
     let mut exporter = HostExporter::start(cluster.node(3)?, Installation::PackageWithNodeRole)?;
-    let index = |exporter: &HostExporter| exporter.page().ok()?.value("quorum_raft_last_index", &[]);
+    let index =
+        |exporter: &HostExporter| exporter.page().ok()?.value("quorum_raft_last_index", &[]);
     // A restart closes a segment. dqlite does without the last closed one, so there must be two.
-    until("some entries", TIMEOUT, || index(&exporter).filter(|index| *index > 100.0))?;
+    until("some entries", TIMEOUT, || {
+        index(&exporter).filter(|index| *index > 100.0)
+    })?;
     cluster.node(3)?.kill()?;
     cluster.node(3)?.start()?;
     // dqlite takes a snapshot after 1024 entries.
-    until("a snapshot", TIMEOUT, || index(&exporter).filter(|index| *index > 1050.0))?;
+    until("a snapshot", TIMEOUT, || {
+        index(&exporter).filter(|index| *index > 1050.0)
+    })?;
     cluster.node(3)?.kill()?;
     // The others must not repair it, nor go on without it.
     cluster.stop_writes();
     cluster.isolate(1)?;
     cluster.isolate(2)?;
     shell("cp -a . $0")?;
-    let is_up =
-        |exporter: &HostExporter| exporter.page().ok()?.value("quorum_peer_up", &[&address]).filter(|up| *up > 0.0);
-    let is_damaged =
-        |exporter: &HostExporter| exporter.page().ok()?.value("quorum_member_down_cause", &["files_damaged"]);
+    let is_up = |exporter: &HostExporter| {
+        exporter
+            .page()
+            .ok()?
+            .value("quorum_peer_up", &[&address])
+            .filter(|up| *up > 0.0)
+    };
+    let is_damaged = |exporter: &HostExporter| {
+        exporter
+            .page()
+            .ok()?
+            .value("quorum_member_down_cause", &["files_damaged"])
+    };
     for (damage, is_fatal) in DAMAGES {
         shell(&format!("rm -f ./*; cp -a $0/. .{PRELUDE}{damage}"))?;
         if is_fatal {
@@ -68,8 +88,10 @@ fn files_are_called_damaged_if_dqlite_refuses_them() -> Result<()> {
         if is_fatal {
             until(damage, 4 * SEARCH, || is_damaged(&exporter))?;
             let (_, text) = exporter.command_to_service(&["explain", "quorum"])?;
-            let line =
-                text.lines().find(|line| line.contains("the files of pi-3 are damaged (")).context(text.clone())?;
+            let line = text
+                .lines()
+                .find(|line| line.contains("the files of pi-3 are damaged ("))
+                .context(text.clone())?;
             println!("{damage}\n  {line}\n  {}", node.log().trim());
             if !node.has_died() {
                 never("an answer of dqlite", SEARCH, || is_up(&exporter)).context(damage)?;
@@ -81,7 +103,8 @@ fn files_are_called_damaged_if_dqlite_refuses_them() -> Result<()> {
         } else {
             never(damage, SEARCH, || is_damaged(&exporter))?;
             node.start()?;
-            until("dqlite to answer", 4 * SEARCH, || is_up(&exporter)).with_context(|| node.log())?;
+            until("dqlite to answer", 4 * SEARCH, || is_up(&exporter))
+                .with_context(|| node.log())?;
             ensure!(!node.has_died(), "{}", node.log());
             node.kill()?;
         }

@@ -23,17 +23,25 @@ fn a_node_that_is_called_safe_to_stop_is() -> Result<()> {
 #[ignore = "needs root and etcd"]
 fn a_member_of_etcd_that_is_called_safe_to_stop_is() -> Result<()> {
     let (k3s, kubeadm) = (Distribution::K3s, Distribution::Kubeadm);
-    play_all([(k3s, false), (k3s, true), (kubeadm, false), (kubeadm, true)], |(one, has_learner)| {
-        Etcd::new(one, has_learner)
-    })
+    play_all(
+        [(k3s, false), (k3s, true), (kubeadm, false), (kubeadm, true)],
+        |(one, has_learner)| Etcd::new(one, has_learner),
+    )
 }
 
 /// One run for each kind of cluster. All run at the same time, since they mostly wait.
-fn play_all<K: Copy + Send + 'static, D: Datastore + 'static>(kinds: [K; 4], start: fn(K) -> Result<D>) -> Result<()> {
+fn play_all<K: Copy + Send + 'static, D: Datastore + 'static>(
+    kinds: [K; 4],
+    start: fn(K) -> Result<D>,
+) -> Result<()> {
     let steps = number(STEPS)?.unwrap_or(6);
     let first = number(SEED)?.unwrap_or(1);
     let run = |(kind, seed): (K, u32)| {
-        thread::spawn(move || play(|| start(kind), seed.into(), steps, &|line| println!("{line}")))
+        thread::spawn(move || {
+            play(|| start(kind), seed.into(), steps, &|line| {
+                println!("{line}")
+            })
+        })
     };
     let runs: Vec<_> = kinds.into_iter().zip(first..).map(run).collect();
     let mut all = Tally::default();
@@ -43,8 +51,17 @@ fn play_all<K: Copy + Send + 'static, D: Datastore + 'static>(kinds: [K; 4], sta
         all.yes += tally.yes;
         all.wrong.extend(tally.wrong);
     }
-    println!("{} steps, {} answers were yes, {} of them wrong", all.steps, all.yes, all.wrong.len());
-    ensure!(all.wrong.is_empty(), "the cluster did not commit after a yes:\n{}", all.wrong.join("\n\n"));
+    println!(
+        "{} steps, {} answers were yes, {} of them wrong",
+        all.steps,
+        all.yes,
+        all.wrong.len()
+    );
+    ensure!(
+        all.wrong.is_empty(),
+        "the cluster did not commit after a yes:\n{}",
+        all.wrong.join("\n\n")
+    );
     ensure!(
         all.yes * 10 >= all.steps,
         "only {} of {} steps had a yes, which is too few for a test",
@@ -55,7 +72,11 @@ fn play_all<K: Copy + Send + 'static, D: Datastore + 'static>(kinds: [K; 4], sta
 }
 
 fn number(variable: &str) -> Result<Option<u32>> {
-    let Some(text) = std::env::var_os(variable) else { return Ok(None) };
+    let Some(text) = std::env::var_os(variable) else {
+        return Ok(None);
+    };
     let number = text.to_str().and_then(|text| text.parse().ok());
-    number.map(Some).with_context(|| format!("{variable} is not a number: {text:?}"))
+    number
+        .map(Some)
+        .with_context(|| format!("{variable} is not a number: {text:?}"))
 }

@@ -1,8 +1,10 @@
-//! The first months of a cluster, from three nodes without HA to a second upgrade. Each fault is one message and its end.
+//! The first months of a cluster, from three nodes without HA to a second upgrade. Each fault is
+//! one message and its end.
 //!
-//! dqlite, the API server and the exporters are real, and the upgrades run the loop of `docs/microk8s-upgrade.md`. The pages of the
-//! exporters are recorded in each state, and stand for some minutes each. promtool evaluates the rules that ship over them, with
-//! their real waiting times, and the router's engine makes the messages.
+//! dqlite, the API server and the exporters are real, and the upgrades run the loop of
+//! `docs/microk8s-upgrade.md`. The pages of the exporters are recorded in each state, and stand for
+//! some minutes each. promtool evaluates the rules that ship over them, with their real waiting
+//! times, and the router's engine makes the messages.
 
 #![expect(clippy::print_stdout, reason = "a person reads the transcript")]
 
@@ -24,20 +26,41 @@ const OLD: &str = "v1.31.5";
 const STEPS: [(&str, Option<&str>); 8] = [
     (
         "two workers",
-        Some("🟠 microk8s: HA is off: 2 of 3 nodes joined as workers. It needs 3 that join without --worker"),
+        Some(
+            "🟠 microk8s: HA is off: 2 of 3 nodes joined as workers. It needs 3 that join without --worker",
+        ),
     ),
     (
         "a broken upgrade",
-        Some("microk8s: Kubernetes does not run on pi-3. Read the log of kubelite there, upgrade no other node"),
+        Some(
+            "microk8s: Kubernetes does not run on pi-3. Read the log of kubelite there, upgrade no other node",
+        ),
     ),
     ("swap", Some("🟠 pi-2: swap is on again (")),
-    ("a fourth Pi", Some("🟠 microk8s: pi-4 is a cluster of its own. Let it join, or give its cluster another name")),
-    ("a new name", Some("🟠 pi-3: node is called \"pi-3\" in the cluster and \"attic\" on the host. Rename the host")),
-    ("a wrong label", Some("🟠 microk8s: pi-2 is labelled as a worker, but runs the control plane. Remove the label")),
+    (
+        "a fourth Pi",
+        Some(
+            "🟠 microk8s: pi-4 is a cluster of its own. Let it join, or give its cluster another name",
+        ),
+    ),
+    (
+        "a new name",
+        Some(
+            "🟠 pi-3: node is called \"pi-3\" in the cluster and \"attic\" on the host. Rename the host",
+        ),
+    ),
+    (
+        "a wrong label",
+        Some(
+            "🟠 microk8s: pi-2 is labelled as a worker, but runs the control plane. Remove the label",
+        ),
+    ),
     ("a good upgrade", None),
     (
         "no Kubernetes",
-        Some("🔴 microk8s: Kubernetes is down, its datastore has a quorum. Read the log of kubelite on pi-1"),
+        Some(
+            "🔴 microk8s: Kubernetes is down, its datastore has a quorum. Read the log of kubelite on pi-1",
+        ),
     ),
 ];
 
@@ -46,7 +69,16 @@ const STEPS: [(&str, Option<&str>); 8] = [
 fn each_fault_is_one_message_and_a_good_upgrade_is_none() -> Result<()> {
     let recording = Recording::kept_or(|| {
         let mut home = Home::with_two_workers()?;
-        let steps = [enable_ha, broken_upgrade, swap, fourth_pi, rename, wrong_label, good_upgrade, no_kubernetes];
+        let steps = [
+            enable_ha,
+            broken_upgrade,
+            swap,
+            fourth_pi,
+            rename,
+            wrong_label,
+            good_upgrade,
+            no_kubernetes,
+        ];
         for (step, (name, _)) in steps.into_iter().zip(STEPS) {
             println!("{name}");
             home.recording.begin_step();
@@ -71,8 +103,10 @@ fn judge(steps: &[(&str, Option<&str>)], recording: &Recording) -> Result<()> {
             );
         }
         // A maintenance has a message without a sound.
-        let messages: Vec<_> =
-            messages.iter().filter(|message| !message.line.contains("maintenance") || message.rings).collect();
+        let messages: Vec<_> = messages
+            .iter()
+            .filter(|message| !message.line.contains("maintenance") || message.rings)
+            .collect();
         let rang: Vec<&str> = messages
             .iter()
             .filter(|one| one.rings && !one.line.starts_with('✅'))
@@ -82,7 +116,10 @@ fn judge(steps: &[(&str, Option<&str>)], recording: &Recording) -> Result<()> {
             (None, _) => messages.is_empty(),
             (Some(expected), [rang]) => {
                 wrong.extend(line::check_line(name, rang));
-                rang.contains(expected) && messages.last().is_some_and(|last| last.line.starts_with('✅'))
+                rang.contains(expected)
+                    && messages
+                        .last()
+                        .is_some_and(|last| last.line.starts_with('✅'))
             }
             _ => false,
         };
@@ -99,7 +136,8 @@ fn enable_ha(home: &mut Home) -> Result<()> {
     home.record(20)?;
     for number in [2, 3] {
         home.cluster.join(number)?;
-        home.kubernetes.join(home.cluster.node(number)?, OLD, false)?;
+        home.kubernetes
+            .join(home.cluster.node(number)?, OLD, false)?;
     }
     home.record_healthy(6)
 }
@@ -108,7 +146,10 @@ fn broken_upgrade(home: &mut Home) -> Result<()> {
     let (upgraded, output) = upgrade::run(home, "pi-2 pi-3 pi-1", (OLD, "v1.32.3"), Some(3))?;
     ensure!(upgraded == [2, 3], "{upgraded:?}\n{output}");
     let last = output.lines().last().unwrap_or_default();
-    ensure!(last.starts_with("No, do not stop pi-1: Kubernetes does not run on pi-3; "), "{output}");
+    ensure!(
+        last.starts_with("No, do not stop pi-1: Kubernetes does not run on pi-3; "),
+        "{output}"
+    );
     home.explains("The upgrade to 1.32 is unfinished. Go on in this order: pi-1.")?;
     home.record(20)?;
     home.start_kubernetes(3, "v1.32.3")?;
@@ -121,7 +162,10 @@ fn broken_upgrade(home: &mut Home) -> Result<()> {
 fn swap(home: &mut Home) -> Result<()> {
     for (device, is_off) in [("/dev/zram0\tpartition\t2097148\t0\t100\n", 0.0), ("", 1.0)] {
         let swaps = home.cluster.node(2)?.root().join("proc/swaps");
-        std::fs::write(swaps, format!("Filename\tType\tSize\tUsed\tPriority\n{device}"))?;
+        std::fs::write(
+            swaps,
+            format!("Filename\tType\tSize\tUsed\tPriority\n{device}"),
+        )?;
         home.restart_exporter(2)?;
         home.wait_for(2, "node_conformity_ok", &[r#"check="swap_off""#], is_off)?;
         home.record_healthy(5)?;
@@ -129,7 +173,8 @@ fn swap(home: &mut Home) -> Result<()> {
     Ok(())
 }
 
-/// It has a Kubernetes of its own with a newer version, until it joins as a worker with that of the others.
+/// It has a Kubernetes of its own with a newer version, until it joins as a worker with that of the
+/// others.
 fn fourth_pi(home: &mut Home) -> Result<()> {
     let mut own = Kubernetes::start()?;
     own.join(home.cluster.add_alone()?, "v1.34.3", false)?;
@@ -139,7 +184,8 @@ fn fourth_pi(home: &mut Home) -> Result<()> {
     home.record(20)?;
     drop(own);
     home.cluster.node(4)?.join_as_worker()?;
-    home.kubernetes.join(home.cluster.node(4)?, "v1.32.3", true)?;
+    home.kubernetes
+        .join(home.cluster.node(4)?, "v1.32.3", true)?;
     home.restart_exporter(4)?;
     home.wait_for_all("quorum_kubernetes_node_ready", &[r#"node="pi-4""#], 1.0)?;
     home.record_healthy(6)
@@ -152,14 +198,26 @@ fn rename(home: &mut Home) -> Result<()> {
     home.kubernetes.report("attic", "v1.32.3", true)?;
     home.kubernetes.report("pi-3", "v1.32.3", false)?;
     home.restart_exporter(3)?;
-    home.wait_for_all("quorum_kubernetes_info", &[r#"node="attic""#, "control_plane"], 1.0)?;
-    home.wait_for_all("quorum_kubernetes_node_mismatch", &[r#"node="pi-3""#, "left_over"], 1.0)?;
+    home.wait_for_all(
+        "quorum_kubernetes_info",
+        &[r#"node="attic""#, "control_plane"],
+        1.0,
+    )?;
+    home.wait_for_all(
+        "quorum_kubernetes_node_mismatch",
+        &[r#"node="pi-3""#, "left_over"],
+        1.0,
+    )?;
     home.record_healthy(35)?;
     home.cluster.node(3)?.rename(None)?;
     home.kubernetes.report("pi-3", "v1.32.3", true)?;
     home.kubernetes.report("attic", "v1.32.3", false)?;
     home.restart_exporter(3)?;
-    home.wait_for_all("quorum_kubernetes_info", &[r#"node="pi-3""#, "control_plane"], 1.0)?;
+    home.wait_for_all(
+        "quorum_kubernetes_info",
+        &[r#"node="pi-3""#, "control_plane"],
+        1.0,
+    )?;
     home.explains("`microk8s kubectl delete node attic`")?;
     home.record_healthy(2)?;
     home.kubernetes.shell("kubectl delete node attic")?;
@@ -167,7 +225,8 @@ fn rename(home: &mut Home) -> Result<()> {
 }
 
 fn wrong_label(home: &mut Home) -> Result<()> {
-    home.kubernetes.shell("kubectl label node pi-2 node-role.kubernetes.io/worker=")?;
+    home.kubernetes
+        .shell("kubectl label node pi-2 node-role.kubernetes.io/worker=")?;
     home.wait_for_all("quorum_kubernetes_wrong_label", &[r#"node="pi-2""#], 1.0)?;
     home.record(34)?;
     let cure = "kubectl label node pi-2 node-role.kubernetes.io/worker-";
@@ -177,7 +236,8 @@ fn wrong_label(home: &mut Home) -> Result<()> {
 }
 
 fn good_upgrade(home: &mut Home) -> Result<()> {
-    let (upgraded, output) = upgrade::run(home, "pi-2 pi-3 pi-1 pi-4", ("v1.32.3", "v1.33.1"), None)?;
+    let (upgraded, output) =
+        upgrade::run(home, "pi-2 pi-3 pi-1 pi-4", ("v1.32.3", "v1.33.1"), None)?;
     ensure!(upgraded == [2, 3, 1, 4], "{output}");
     home.explains("pi-4  v1.33.1  worker, Node is ready\nUpgrade in this order")?;
     home.record_healthy(10)

@@ -1,5 +1,5 @@
-//! Lists what a script or a silence relies on besides names: statuses, JSON fields, exit codes, the labels of alerts, and the objects of
-//! the chart. The same code lists an old release and this one.
+//! Lists what a script or a silence relies on besides names: statuses, JSON fields, exit codes, the
+//! labels of alerts, and the objects of the chart. The same code lists an old release and this one.
 
 use gjallarhorn_rig::chain::Router;
 use gjallarhorn_suite::contract::{rule_tests, rules};
@@ -56,7 +56,8 @@ const ROUTER_RUNS: [&str; 14] = [
     "rules empty.yaml/rules",
 ];
 
-/// The behaviour of the programs in one folder and the sources in another, with the configuration of a release.
+/// The behaviour of the programs in one folder and the sources in another, with the configuration
+/// of a release.
 pub(super) fn list(programs: &Path, sources: &Path, release: &'static str) -> Result<Lines> {
     let objects = chart_objects(sources)?;
     let parts = [
@@ -75,8 +76,18 @@ pub(super) fn list(programs: &Path, sources: &Path, release: &'static str) -> Re
 fn statuses(who: &str, port: u16, headers: &[(&str, &str)]) -> Result<Lines> {
     let mut lines = Lines::new();
     for (method, path) in requests().chain(COMMANDS) {
-        let webhook = if path.starts_with("/v1/alertmanager") { body(&[]) } else { Vec::new() };
-        let status = http::send(method, &format!("http://127.0.0.1:{port}{path}"), headers, &webhook)?.status;
+        let webhook = if path.starts_with("/v1/alertmanager") {
+            body(&[])
+        } else {
+            Vec::new()
+        };
+        let status = http::send(
+            method,
+            &format!("http://127.0.0.1:{port}{path}"),
+            headers,
+            &webhook,
+        )?
+        .status;
         if ![404, 405].contains(&status) {
             lines.insert(format!("status {who}: {method} {path} = {status}"));
         }
@@ -84,9 +95,12 @@ fn statuses(who: &str, port: u16, headers: &[(&str, &str)]) -> Result<Lines> {
     Ok(lines)
 }
 
-/// With each way to guard the router, and with the configuration that the chart makes of its default values.
+/// With each way to guard the router, and with the configuration that the chart makes of its
+/// default values.
 fn router_statuses(program: &Path, release: &'static str, objects: &[Value]) -> Result<Lines> {
-    let of_chart = objects.iter().find_map(|object| object["data"]["router.yaml"].as_str());
+    let of_chart = objects
+        .iter()
+        .find_map(|object| object["data"]["router.yaml"].as_str());
     let of_chart: Value = yaml_serde::from_str(of_chart.context("the chart has no router.yaml")?)?;
     let mut lines = Lines::new();
     for name in ["defaults", "chart", "token", "login"] {
@@ -98,17 +112,27 @@ fn router_statuses(program: &Path, release: &'static str, objects: &[Value]) -> 
             "chart" => of_chart.clone(),
             _ => recorded.clone(),
         };
-        ["listen", "state_dir", "discord"].into_iter().for_each(|key| config[key] = recorded[key].clone());
+        ["listen", "state_dir", "discord"]
+            .into_iter()
+            .for_each(|key| config[key] = recorded[key].clone());
         if name == "login" {
             config["login"] = json!(true);
         }
         fs::write(router.config(), config.to_string())?;
         router.release = Some(program.to_owned());
         router.start()?;
-        lines.extend(statuses(&format!("router, {name}, anybody"), router.port, &[])?);
+        lines.extend(statuses(
+            &format!("router, {name}, anybody"),
+            router.port,
+            &[],
+        )?);
         if config.get("endpoint").is_some() {
             let bearer = format!("Bearer {}", router.token());
-            lines.extend(statuses(&format!("router, {name}, bearer"), router.port, &[("Authorization", &bearer)])?);
+            lines.extend(statuses(
+                &format!("router, {name}, bearer"),
+                router.port,
+                &[("Authorization", &bearer)],
+            )?);
         }
     }
     Ok(lines)
@@ -117,9 +141,10 @@ fn router_statuses(program: &Path, release: &'static str, objects: &[Value]) -> 
 /// The path and type of each field. A field that is `null` here may have any type.
 fn fields(path: &str, value: &Value) -> Lines {
     match value {
-        Value::Object(object) => {
-            object.iter().flat_map(|(key, below)| fields(&format!("{path}.{key}"), below)).collect()
-        }
+        Value::Object(object) => object
+            .iter()
+            .flat_map(|(key, below)| fields(&format!("{path}.{key}"), below))
+            .collect(),
         Value::Array(items) => items
             .iter()
             .flat_map(|item| fields(&format!("{path}[]"), item))
@@ -164,11 +189,15 @@ fn exporter_responses(program: &Path, release: &str) -> Result<Lines> {
     let mut lines = statuses("exporter", port, &[])?;
     for path in ["/v1/quorum", "/v1/safe-to-stop?node=pi-2"] {
         let reply = http::get(&format!("http://127.0.0.1:{port}{path}"))?;
-        let value = serde_json::from_slice(&reply.body).with_context(|| running.log() + &reply.text())?;
+        let value =
+            serde_json::from_slice(&reply.body).with_context(|| running.log() + &reply.text())?;
         lines.extend(fields(&format!("exporter {path} "), &value));
     }
     let families = output(Command::new(program).args(["families", "--format=json"]))?;
-    lines.extend(fields("exporter families ", &serde_json::from_str(&families)?));
+    lines.extend(fields(
+        "exporter families ",
+        &serde_json::from_str(&families)?,
+    ));
     Ok(lines)
 }
 
@@ -177,41 +206,70 @@ fn exit_codes(programs: &Path) -> Result<Lines> {
     let files = [
         ("empty.yaml", b"{}".to_vec()),
         ("bad.yaml", b"zzz: 1".to_vec()),
-        ("no-secret.yaml", b"discord: {phone: {webhook_url_file: missing}}".to_vec()),
+        (
+            "no-secret.yaml",
+            b"discord: {phone: {webhook_url_file: missing}}".to_vec(),
+        ),
         ("exit-23.sh", b"exit 23".to_vec()),
         ("webhook.json", body(&[alert("tank")])),
     ];
-    files.iter().try_for_each(|(name, bytes)| fs::write(folder.path().join(name), bytes))?;
+    files
+        .iter()
+        .try_for_each(|(name, bytes)| fs::write(folder.path().join(name), bytes))?;
     fs::create_dir(folder.path().join("empty"))?;
-    copy(&checkout().join("common/zfs/fixtures/2.3.9/healthy"), &folder.path().join("healthy"))?;
+    copy(
+        &checkout().join("common/zfs/fixtures/2.3.9/healthy"),
+        &folder.path().join("healthy"),
+    )?;
     for (name, runs) in [(EXPORTER, &EXPORTER_RUNS[..]), (ROUTER, &ROUTER_RUNS[..])] {
         for run in runs {
             // Nothing listens on this port, so no command finds a service of this machine.
-            let (state, address) = (temporary()?, format!("--web.listen-address=127.0.0.1:{}", free_port()?));
-            let program = Program::new(run, programs.join(name)).arg(address).arg("--state-dir").arg(state.path());
-            let status = program.args(run.split(' ')).within(folder.path()).start()?.ended(DEFAULT_TIMEOUT)?;
-            lines.insert(format!("exit {} {run} = {}", short(name), status.code().context("it was killed")?));
+            let (state, address) = (
+                temporary()?,
+                format!("--web.listen-address=127.0.0.1:{}", free_port()?),
+            );
+            let program = Program::new(run, programs.join(name))
+                .arg(address)
+                .arg("--state-dir")
+                .arg(state.path());
+            let status = program
+                .args(run.split(' '))
+                .within(folder.path())
+                .start()?
+                .ended(DEFAULT_TIMEOUT)?;
+            lines.insert(format!(
+                "exit {} {run} = {}",
+                short(name),
+                status.code().context("it was killed")?
+            ));
         }
     }
     Ok(lines)
 }
 
-/// The fixed labels of each alert, and each set of label names with which it fires in the tests that promtool runs. A further label
-/// makes another alert of it, so a set counts only as a whole.
+/// The fixed labels of each alert, and each set of label names with which it fires in the tests
+/// that promtool runs. A further label makes another alert of it, so a set counts only as a whole.
 fn alert_labels(folder: &Path) -> Result<Lines> {
     let mut lines = Lines::new();
     for alert in rules::load(folder)? {
-        let fixed = alert.labels.iter().filter(|(_, value)| !value.is_empty() && !value.contains("{{"));
+        let fixed = alert
+            .labels
+            .iter()
+            .filter(|(_, value)| !value.is_empty() && !value.contains("{{"));
         lines.extend(fixed.map(|(name, value)| format!("labels {} {name}={value}", alert.name)));
     }
     for test in rule_tests::load(folder)? {
-        let names = test.exp_alerts.into_iter().map(|alert| Vec::from_iter(alert.labels.into_keys()).join(","));
+        let names = test
+            .exp_alerts
+            .into_iter()
+            .map(|alert| Vec::from_iter(alert.labels.into_keys()).join(","));
         lines.extend(names.map(|names| format!("labels {} {{{names}}}", test.alertname)));
     }
     Ok(lines)
 }
 
-/// What Helm renders with the default values. The parts of Kustomize are generated from that, so this needs no Helm.
+/// What Helm renders with the default values. The parts of Kustomize are generated from that, so
+/// this needs no Helm.
 fn chart_objects(sources: &Path) -> Result<Vec<Value>> {
     let (parts, mut objects) = (sources.join("deploy/kustomize/parts"), Vec::new());
     for file in tree::files(&parts, "manifests.yaml")? {
@@ -223,12 +281,24 @@ fn chart_objects(sources: &Path) -> Result<Vec<Value>> {
     Ok(objects)
 }
 
-/// The name of an object, its ports, and the fields that Kubernetes refuses to change in an upgrade.
+/// The name of an object, its ports, and the fields that Kubernetes refuses to change in an
+/// upgrade.
 fn identity(object: &Value) -> Vec<String> {
     let name = format!("object {} {}", object["kind"], object["metadata"]["name"]).replace('"', "");
-    let fixed = ["selector", "serviceName", "volumeClaimTemplates", "clusterIP"];
-    let fixed = fixed.iter().filter_map(|key| Some(format!("{name} {key} = {}", object["spec"].get(key)?)));
-    let ports = object["spec"]["ports"].as_array().into_iter().flatten().map(|port| format!("{name} port {port}"));
+    let fixed = [
+        "selector",
+        "serviceName",
+        "volumeClaimTemplates",
+        "clusterIP",
+    ];
+    let fixed = fixed
+        .iter()
+        .filter_map(|key| Some(format!("{name} {key} = {}", object["spec"].get(key)?)));
+    let ports = object["spec"]["ports"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(|port| format!("{name} port {port}"));
     fixed.chain(ports).chain([name.clone()]).collect()
 }
 

@@ -1,4 +1,5 @@
-//! An incident during which the router is upgraded: two critical alerts were sent, and a third was accepted while Discord was down.
+//! An incident during which the router is upgraded: two critical alerts were sent, and a third was
+//! accepted while Discord was down.
 
 use gjallarhorn_rig::chain::{Router, Wiring};
 use gjallarhorn_rig::discord::{Fault, Limits, Message, Peer};
@@ -19,10 +20,20 @@ pub(super) struct Incident {
 }
 
 pub(super) fn alert(pool: &str) -> Alert {
-    let labels = [("alertname", pool), ("instance", "odin"), ("severity", "critical")];
+    let labels = [
+        ("alertname", pool),
+        ("instance", "odin"),
+        ("severity", "critical"),
+    ];
     Alert {
-        labels: labels.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
-        annotations: [("summary".to_owned(), format!("odin: pool {pool} DEGRADED. Replace a disk"))].into(),
+        labels: labels
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .into(),
+        annotations: [(
+            "summary".to_owned(),
+            format!("odin: pool {pool} DEGRADED. Replace a disk"),
+        )]
+        .into(),
         starts_at: "2026-01-05T02:10:00Z".to_owned(),
         ends_at: None,
     }
@@ -36,15 +47,32 @@ impl Incident {
     /// A router with the configuration of a release, not started yet.
     pub(super) fn new(release: &'static str, own_disk: Option<&'static str>) -> Result<Self> {
         let (discord, mail) = (Peer::start(Limits::brisk())?, Scripted::start()?);
-        let mut router = Router::prepare(&Wiring { own_disk, ..Wiring::default() }.to_discord(&discord))?;
+        let mut router = Router::prepare(
+            &Wiring {
+                own_disk,
+                ..Wiring::default()
+            }
+            .to_discord(&discord),
+        )?;
         // It is noon there, so that no warning waits for the morning.
-        router.zone = Some(format!("NOON{:+}", i64::try_from(unix_now() / 3600 % 24)? - 12));
+        router.zone = Some(format!(
+            "NOON{:+}",
+            i64::try_from(unix_now() / 3600 % 24)? - 12
+        ));
         let config = tree::read(&recording(release, "router.yaml"))?
-            .replace("FOLDER/", &router.config().with_file_name("").to_string_lossy())
+            .replace(
+                "FOLDER/",
+                &router.config().with_file_name("").to_string_lossy(),
+            )
             .replace("MAIL_PORT", &mail.port().to_string())
             .replace("PORT", &router.port.to_string());
         fs::write(router.config(), config)?;
-        Ok(Self { release, discord, mail, router })
+        Ok(Self {
+            release,
+            discord,
+            mail,
+            router,
+        })
     }
 
     /// The part before the upgrade, with the program of the release.
@@ -74,11 +102,10 @@ impl Incident {
         ensure!(self.router.post(&body(&[alert("third")]))?.status == 200);
         self.wait_until_sent(&["inbox"])?;
         until("the failed attempt", DEFAULT_TIMEOUT, || {
-            let failed = self
-                .router
-                .page()
-                .ok()?
-                .value("gjallarhorn_router_deliveries_total", &[r#"target="phone""#, r#"outcome="retry""#])?;
+            let failed = self.router.page().ok()?.value(
+                "gjallarhorn_router_deliveries_total",
+                &[r#"target="phone""#, r#"outcome="retry""#],
+            )?;
             (failed > 0.0).then_some(())
         })?;
         if ending == "stopped" {
@@ -94,19 +121,30 @@ impl Incident {
 
     /// Delivers an alert and its end, and then one that stays.
     pub(super) fn play_two_alerts(&self) -> Result<()> {
-        [alert("past"), end_of("past"), alert("first")].into_iter().try_for_each(|alert| self.deliver(alert))
+        [alert("past"), end_of("past"), alert("first")]
+            .into_iter()
+            .try_for_each(|alert| self.deliver(alert))
     }
 
     /// The ids of the mails so far.
     pub(super) fn mail_ids(&self) -> Vec<String> {
-        self.mail.mailbox().iter().filter_map(|mail| mail.header("Message-ID")).collect()
+        self.mail
+            .mailbox()
+            .iter()
+            .filter_map(|mail| mail.header("Message-ID"))
+            .collect()
     }
 
     /// The part after the upgrade, with this router running. `mail_ids` are those of the old one.
     pub(super) fn finish(&mut self, mail_ids: &[String]) -> Result<()> {
         self.message("pool third")?;
         if self.release != FIRST {
-            ensure!(http::get(&self.router.url("/wall"))?.text().contains("is on it"), "the acknowledgement is lost");
+            ensure!(
+                http::get(&self.router.url("/wall"))?
+                    .text()
+                    .contains("is on it"),
+                "the acknowledgement is lost"
+            );
         }
         // Only a router that remembers the reaction can notice that it is gone.
         if self.reads_reactions()? {
@@ -114,43 +152,71 @@ impl Incident {
         }
         // The journal now has rows of both releases.
         self.wait_until_sent(&["phone", "inbox"])?;
-        // A queue is empty before that is on disk, and a kill in between repeats the message. A webhook waits for the disk.
+        // A queue is empty before that is on disk, and a kill in between repeats the message. A
+        // webhook waits for the disk.
         self.deliver(alert("third"))?;
         self.router.kill()?;
         self.router.start()?;
         let pools = ["first", "second", "third"];
-        pools.map(alert).into_iter().chain(pools.map(end_of)).try_for_each(|alert| self.deliver(alert))?;
+        pools
+            .map(alert)
+            .into_iter()
+            .chain(pools.map(end_of))
+            .try_for_each(|alert| self.deliver(alert))?;
         self.post_as_grafana(&body(&[]))?;
         for about in ["pool first", "pool second", "pool third", "grafana"] {
             let id = self.message(about)?.id;
-            let is_green = |message: &Message| message.id == id && message.content().starts_with('✅');
-            self.discord.wait_for_message(about, DEFAULT_TIMEOUT, is_green).with_context(|| self.router.log())?;
+            let is_green =
+                |message: &Message| message.id == id && message.content().starts_with('✅');
+            self.discord
+                .wait_for_message(about, DEFAULT_TIMEOUT, is_green)
+                .with_context(|| self.router.log())?;
         }
         self.wait_until_sent(&["phone", "inbox"])?;
         self.router.terminate(DEFAULT_TIMEOUT)?;
 
         let messages = self.discord.messages();
-        let rings: Vec<_> = messages.iter().filter(|message| message.rang()).map(Message::first_content).collect();
-        ensure!(rings.len() == 5, "four pools and the unreadable webhook ring once each: {rings:#?}");
-        let mails = self
-            .mail
-            .mailbox()
-            .into_iter()
-            .filter(|mail| !mail.header("Message-ID").is_some_and(|id| mail_ids.contains(&id)));
-        let threads: Vec<_> = mails.map(|mail| mail.header("In-Reply-To").unwrap_or_default()).collect();
+        let rings: Vec<_> = messages
+            .iter()
+            .filter(|message| message.rang())
+            .map(Message::first_content)
+            .collect();
+        ensure!(
+            rings.len() == 5,
+            "four pools and the unreadable webhook ring once each: {rings:#?}"
+        );
+        let mails = self.mail.mailbox().into_iter().filter(|mail| {
+            !mail
+                .header("Message-ID")
+                .is_some_and(|id| mail_ids.contains(&id))
+        });
+        let threads: Vec<_> = mails
+            .map(|mail| mail.header("In-Reply-To").unwrap_or_default())
+            .collect();
         ensure!(
             threads.len() == 4 && threads.iter().all(|id| mail_ids.contains(id)),
             "{threads:?} are not among {mail_ids:?}"
         );
-        let history = self.router.program("history")?.args(["--days", "3650"]).run(DEFAULT_TIMEOUT)?;
+        let history = self
+            .router
+            .program("history")?
+            .args(["--days", "3650"])
+            .run(DEFAULT_TIMEOUT)?;
         let has_all = history.matches("phone: new message\n").count() == 5;
-        ensure!(has_all && history.contains("past") && !history.contains("still firing"), "{history}");
+        ensure!(
+            has_all && history.contains("past") && !history.contains("still firing"),
+            "{history}"
+        );
         Ok(())
     }
 
     /// The first message that has this text.
     pub(super) fn message(&self, text: &str) -> Result<Message> {
-        let found = self.discord.wait_for_message(text, DEFAULT_TIMEOUT, |message| message.everything().contains(text));
+        let found = self
+            .discord
+            .wait_for_message(text, DEFAULT_TIMEOUT, |message| {
+                message.everything().contains(text)
+            });
         found.with_context(|| self.router.log())
     }
 
@@ -161,32 +227,59 @@ impl Incident {
     fn wait_for_edit(&self, id: &str, text: &str) -> Result<()> {
         let is_edited = |message: &Message| message.id == id && message.everything().contains(text);
         // The router reads a message every 30 seconds.
-        let edited = self.discord.wait_for_message(text, 2 * DEFAULT_TIMEOUT, is_edited);
+        let edited = self
+            .discord
+            .wait_for_message(text, 2 * DEFAULT_TIMEOUT, is_edited);
         edited.map(drop).with_context(|| self.router.log())
     }
 
     fn deliver(&self, alert: Alert) -> Result<()> {
-        ensure!(self.router.post(&body(&[alert]))?.status == 200, "{}", self.router.log());
+        ensure!(
+            self.router.post(&body(&[alert]))?.status == 200,
+            "{}",
+            self.router.log()
+        );
         self.wait_until_sent(&["phone", "inbox"])
     }
 
     fn wait_until_sent(&self, targets: &[&str]) -> Result<()> {
         let sent = until("empty queues", DEFAULT_TIMEOUT, || {
             let page = self.router.page().ok()?;
-            let depth = |target| page.value("gjallarhorn_router_queue_depth", &[&format!("target=\"{target}\"")]);
-            targets.iter().all(|target| depth(target) == Some(0.0)).then_some(())
+            let depth = |target| {
+                page.value(
+                    "gjallarhorn_router_queue_depth",
+                    &[&format!("target=\"{target}\"")],
+                )
+            };
+            targets
+                .iter()
+                .all(|target| depth(target) == Some(0.0))
+                .then_some(())
         });
         sent.with_context(|| self.router.log())
     }
 
     fn post_as_grafana(&self, body: &[u8]) -> Result<()> {
         let bearer = format!("Bearer {}", self.router.token());
-        http::post(&self.router.url("/v1/alertmanager/grafana"), &[("Authorization", &bearer)], body).map(drop)
+        http::post(
+            &self.router.url("/v1/alertmanager/grafana"),
+            &[("Authorization", &bearer)],
+            body,
+        )
+        .map(drop)
     }
 
     fn acknowledge(&self) -> Result<String> {
         let links = crate::actions::links(&self.message("pool second")?);
-        let link = links.iter().find(|url| url.contains("/act/ack/")).context("no link to acknowledge")?;
-        Ok(http::post(&link.replace("http://router.lan", &self.router.url("")), &[], b"")?.text())
+        let link = links
+            .iter()
+            .find(|url| url.contains("/act/ack/"))
+            .context("no link to acknowledge")?;
+        Ok(http::post(
+            &link.replace("http://router.lan", &self.router.url("")),
+            &[],
+            b"",
+        )?
+        .text())
     }
 }

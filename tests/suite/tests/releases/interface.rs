@@ -1,5 +1,6 @@
-//! Lists what users can write against: commands, flags, keys, routes, metrics, alerts, chart values and files. The programs are asked
-//! from outside, so the same code lists an old release and this one.
+//! Lists what users can write against: commands, flags, keys, routes, metrics, alerts, chart values
+//! and files. The programs are asked from outside, so the same code lists an old release and this
+//! one.
 
 use gjallarhorn_rig::process::Running;
 use gjallarhorn_suite::contract::rules;
@@ -17,11 +18,19 @@ const PATHS: &str = "/ /-/healthy /-/ready /-/reload /metrics /explain /explain/
 
 /// Each of these paths with each method.
 pub(super) fn requests() -> impl Iterator<Item = (&'static str, &'static str)> {
-    PATHS.split(' ').flat_map(|path| [("GET", path), ("POST", path)])
+    PATHS
+        .split(' ')
+        .flat_map(|path| [("GET", path), ("POST", path)])
 }
 
-/// The interface of the programs in one folder and the sources in another, with the configuration of a release.
-pub(super) fn list(programs: &Path, sources: &Path, release: &'static str, old_labels: bool) -> Result<Lines> {
+/// The interface of the programs in one folder and the sources in another, with the configuration
+/// of a release.
+pub(super) fn list(
+    programs: &Path,
+    sources: &Path,
+    release: &'static str,
+    old_labels: bool,
+) -> Result<Lines> {
     Ok(&declared(programs, sources)? | &served(programs, release, old_labels)?)
 }
 
@@ -31,7 +40,9 @@ fn declared(programs: &Path, sources: &Path) -> Result<Lines> {
     for name in [EXPORTER, ROUTER] {
         let (program, mut own) = (programs.join(name), Lines::new());
         // The router's help leaves out two of its commands.
-        [&[][..], &["completions"], &["man"]].iter().try_for_each(|command| commands(&program, command, &mut own))?;
+        [&[][..], &["completions"], &["man"]]
+            .iter()
+            .try_for_each(|command| commands(&program, command, &mut own))?;
         keys(&program, &[], &mut own)?;
         lines.extend(own.iter().map(|line| format!("{} {line}", short(name))));
     }
@@ -40,8 +51,12 @@ fn declared(programs: &Path, sources: &Path) -> Result<Lines> {
 
 /// The routes and metrics of the running programs.
 fn served(programs: &Path, release: &'static str, old_labels: bool) -> Result<Lines> {
-    let exporter = exporter(&programs.join(EXPORTER), release)?.into_iter().map(|line| format!("exporter {line}"));
-    let router = router(programs.join(ROUTER), release, old_labels)?.into_iter().map(|line| format!("router {line}"));
+    let exporter = exporter(&programs.join(EXPORTER), release)?
+        .into_iter()
+        .map(|line| format!("exporter {line}"));
+    let router = router(programs.join(ROUTER), release, old_labels)?
+        .into_iter()
+        .map(|line| format!("router {line}"));
     Ok(exporter.chain(router).collect())
 }
 
@@ -51,48 +66,81 @@ fn commands(program: &Path, command: &[&str], lines: &mut Lines) -> Result<()> {
     let flags = help
         .lines()
         .filter(|line| line.trim().starts_with('-'))
-        .flat_map(|line| line.split_whitespace().take_while(|word| word.starts_with('-')));
+        .flat_map(|line| {
+            line.split_whitespace()
+                .take_while(|word| word.starts_with('-'))
+        });
     let values = help
         .split("[possible values: ")
         .skip(1)
         .flat_map(|rest| rest.split(']').take(1))
         .flat_map(str::split_whitespace);
-    lines.extend(
-        flags.chain(values).map(|word| [&["command"], command, &[word.trim_end_matches(',')]].concat().join(" ")),
-    );
+    lines.extend(flags.chain(values).map(|word| {
+        [&["command"], command, &[word.trim_end_matches(',')]]
+            .concat()
+            .join(" ")
+    }));
     subcommands(&help).try_for_each(|name| commands(program, &[command, &[name]].concat(), lines))
 }
 
 pub(super) fn subcommands(help: &str) -> impl Iterator<Item = &str> {
-    let listed = help.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
-    listed.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).filter(|name| !["", "help"].contains(name))
+    let listed = help
+        .lines()
+        .skip_while(|line| *line != "Commands:")
+        .skip(1)
+        .take_while(|line| !line.is_empty());
+    listed
+        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
+        .filter(|name| !["", "help"].contains(name))
 }
 
-/// The keys and values below `path`, from the errors about a wrong one. In a path, `*` is any name and `[]` an item of a list.
+/// The keys and values below `path`, from the errors about a wrong one. In a path, `*` is any name
+/// and `[]` an item of a list.
 fn keys(program: &Path, path: &[&str], lines: &mut Lines) -> Result<()> {
     let error = |value: Value| {
-        let nest =
-            |inner, key: &&str| if *key == "[]" { json!([inner]) } else { json!({key.replace('*', "name"): inner}) };
+        let nest = |inner, key: &&str| {
+            if *key == "[]" {
+                json!([inner])
+            } else {
+                json!({key.replace('*', "name"): inner})
+            }
+        };
         let (mut config, folder) = (path.iter().rev().fold(value, nest), temporary()?);
         // The last key is always wrong, so that the program never acts on the file.
         config["zzz"] = json!(1);
         fs::write(folder.path().join("file"), config.to_string())?;
-        output(Command::new(program).args(["check", "--config", "file"]).current_dir(&folder))
+        output(
+            Command::new(program)
+                .args(["check", "--config", "file"])
+                .current_dir(&folder),
+        )
     };
     let known = |error: &str| -> Vec<String> {
-        let list = error.split_once("`zz`").and_then(|(_, rest)| rest.split_once("known here:")).unwrap_or_default().1;
-        list.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+        let list = error
+            .split_once("`zz`")
+            .and_then(|(_, rest)| rest.split_once("known here:"))
+            .unwrap_or_default()
+            .1;
+        list.split('`')
+            .skip(1)
+            .step_by(2)
+            .map(str::to_owned)
+            .collect()
     };
     let as_map = error(json!({"zz": [[[]]]}))?;
     // One value may stand for a list, so only a mistake inside a list shows that there is one.
     let lists = path.iter().filter(|key| **key == "[]").count();
-    let is_list =
-        path.last().is_some_and(|key| *key != "[]") && error(json!([{"zz": [[[]]]}]))?.matches("[0]").count() > lists;
+    let is_list = path.last().is_some_and(|key| *key != "[]")
+        && error(json!([{"zz": [[[]]]}]))?.matches("[0]").count() > lists;
     let mut below = match known(&as_map) {
         names if !names.is_empty() => names,
         _ if as_map.contains(".zz") => vec!["*".to_owned()],
         _ => {
-            lines.extend(known(&error(json!("zz"))?).iter().map(|value| format!("key {}: {value}", path.join("."))));
+            lines.extend(
+                known(&error(json!("zz"))?)
+                    .iter()
+                    .map(|value| format!("key {}: {value}", path.join("."))),
+            );
             Vec::new()
         }
     };
@@ -110,7 +158,9 @@ fn keys(program: &Path, path: &[&str], lines: &mut Lines) -> Result<()> {
 fn routes(port: u16) -> Result<Lines> {
     let mut lines = Lines::new();
     for (method, path) in requests() {
-        if ![404, 405].contains(&http::send(method, &format!("http://127.0.0.1:{port}{path}"), &[], b"")?.status) {
+        if ![404, 405].contains(
+            &http::send(method, &format!("http://127.0.0.1:{port}{path}"), &[], b"")?.status,
+        ) {
             lines.insert(format!("route {method} {path}"));
         }
     }
@@ -121,31 +171,61 @@ fn routes(port: u16) -> Result<Lines> {
 pub(super) fn serving(program: &Path, release: &str, folder: &Path) -> Result<(Running, u16)> {
     let port = free_port()?;
     let pings = "backup: {pings: {key-file: 'env:KEY'}, targets: {photos: {runs: {}}}}";
-    let (roles, config) = if release == FIRST { ("zfs,quorum", "") } else { ("zfs,quorum,backup", pings) };
+    let (roles, config) = if release == FIRST {
+        ("zfs,quorum", "")
+    } else {
+        ("zfs,quorum,backup", pings)
+    };
     fs::write(folder.join("file"), config)?;
-    let serve = Program::new("exporter", program).env("KEY", "0123456789abcdef0123456789abcdef").within(folder);
-    let serve = serve.args(["--root=.", "--state-dir=.", "--config=file", "--role", roles]);
-    let mut running = serve.arg(format!("--web.listen-address=127.0.0.1:{port}")).start()?;
-    running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, DEFAULT_TIMEOUT)?;
+    let serve = Program::new("exporter", program)
+        .env("KEY", "0123456789abcdef0123456789abcdef")
+        .within(folder);
+    let serve = serve.args([
+        "--root=.",
+        "--state-dir=.",
+        "--config=file",
+        "--role",
+        roles,
+    ]);
+    let mut running = serve
+        .arg(format!("--web.listen-address=127.0.0.1:{port}"))
+        .start()?;
+    running.wait_for_http(
+        &format!("http://127.0.0.1:{port}/-/ready"),
+        200,
+        DEFAULT_TIMEOUT,
+    )?;
     Ok((running, port))
 }
 
-/// The routes, and the metrics of the family table. Those about sources are compared by their series, in `state.rs`.
+/// The routes, and the metrics of the family table. Those about sources are compared by their
+/// series, in `state.rs`.
 fn exporter(program: &Path, release: &str) -> Result<Lines> {
     let folder = temporary()?;
     let (_running, port) = serving(program, release, folder.path())?;
     let mut lines = routes(port)?;
-    let families: Vec<Value> =
-        serde_json::from_str(&output(Command::new(program).args(["families", "--format=json"]))?)?;
+    let families: Vec<Value> = serde_json::from_str(&output(
+        Command::new(program).args(["families", "--format=json"]),
+    )?)?;
     let items = |list: &Value| list.as_array().cloned().unwrap_or_default();
-    for family in families.iter().filter(|family| family["name"] != "gjallarhorn_source_errors_total") {
+    for family in families
+        .iter()
+        .filter(|family| family["name"] != "gjallarhorn_source_errors_total")
+    {
         let metric = format!("metric {} {}", family["name"], family["type"]);
         for label in items(&family["labels"]) {
-            lines.extend(items(&label["values"]).iter().map(|value| format!("{metric} {}={value}", label["name"])));
+            lines.extend(
+                items(&label["values"])
+                    .iter()
+                    .map(|value| format!("{metric} {}={value}", label["name"])),
+            );
         }
         lines.insert(format!(
             "{metric} {}",
-            items(&family["labels"]).iter().map(|label| label["name"].clone()).collect::<Value>()
+            items(&family["labels"])
+                .iter()
+                .map(|label| label["name"].clone())
+                .collect::<Value>()
         ));
     }
     Ok(lines.iter().map(|line| line.replace('"', "")).collect())
@@ -156,7 +236,10 @@ fn router(program: PathBuf, release: &'static str, old_labels: bool) -> Result<L
     let mut incident = Incident::new(release, None)?;
     let router = &mut incident.router;
     if old_labels {
-        fs::write(router.config(), tree::read(&router.config())? + "old_metric_labels: true\n")?;
+        fs::write(
+            router.config(),
+            tree::read(&router.config())? + "old_metric_labels: true\n",
+        )?;
     }
     router.release = Some(program);
     router.start()?;
@@ -166,16 +249,30 @@ fn router(program: PathBuf, release: &'static str, old_labels: bool) -> Result<L
         (text.matches("last_delivery_timestamp_seconds{").count() == 3).then_some(text)
     })?;
     let types = page.lines().filter_map(|line| line.strip_prefix("# TYPE "));
-    let series =
-        page.lines().filter(|line| line.starts_with("gjallarhorn_router_")).filter_map(|line| line.split(' ').next());
-    Ok(types.chain(series).map(|line| format!("metric {line}")).chain(routes(router.port)?).collect())
+    let series = page
+        .lines()
+        .filter(|line| line.starts_with("gjallarhorn_router_"))
+        .filter_map(|line| line.split(' ').next());
+    Ok(types
+        .chain(series)
+        .map(|line| format!("metric {line}"))
+        .chain(routes(router.port)?)
+        .collect())
 }
 
 /// Alerts, chart values, and the files that users name in their configuration.
 fn files(sources: &Path) -> Result<Lines> {
     let mut lines = Lines::new();
-    for set in rules::SETS.iter().map(|set| sources.join("rules").join(set)).filter(|set| set.exists()) {
-        lines.extend(rules::load_set(&set)?.iter().map(|alert| format!("alert {}", alert.name)));
+    for set in rules::SETS
+        .iter()
+        .map(|set| sources.join("rules").join(set))
+        .filter(|set| set.exists())
+    {
+        lines.extend(
+            rules::load_set(&set)?
+                .iter()
+                .map(|alert| format!("alert {}", alert.name)),
+        );
     }
     let folders = [
         "rules/essential",
@@ -185,16 +282,23 @@ fn files(sources: &Path) -> Result<Lines> {
         "deploy/kustomize",
         "dashboards/gjallarhorn",
     ];
-    let files = tree::files(sources, "")?.into_iter().map(|file| file.display().to_string());
+    let files = tree::files(sources, "")?
+        .into_iter()
+        .map(|file| file.display().to_string());
     lines.extend(
         files
-            .filter(|file| folders.iter().any(|start| file.starts_with(start)) && !file.ends_with(".sh"))
+            .filter(|file| {
+                folders.iter().any(|start| file.starts_with(start)) && !file.ends_with(".sh")
+            })
             .map(|file| format!("file {file}")),
     );
     // The router has no command that lists its metrics, and serves some only after a minute.
     let table = tree::read(&sources.join("alert-router/router/src/families.rs"))?;
     lines.extend(
-        table.split('"').filter(|text| text.starts_with("gjallarhorn_")).map(|name| format!("router family {name}")),
+        table
+            .split('"')
+            .filter(|text| text.starts_with("gjallarhorn_"))
+            .map(|name| format!("router family {name}")),
     );
     if let Ok(schema) = fs::read(sources.join("deploy/helm/gjallarhorn/values.schema.json")) {
         chart_values("chart ", &serde_json::from_slice(&schema)?, &mut lines);
@@ -205,7 +309,10 @@ fn files(sources: &Path) -> Result<Lines> {
 fn chart_values(path: &str, schema: &Value, lines: &mut Lines) {
     for (name, below) in schema["properties"].as_object().into_iter().flatten() {
         lines.insert(format!("{path}{name}"));
-        let choices = [&below["enum"], &below["items"]["enum"]].into_iter().filter_map(Value::as_array).flatten();
+        let choices = [&below["enum"], &below["items"]["enum"]]
+            .into_iter()
+            .filter_map(Value::as_array)
+            .flatten();
         lines.extend(choices.map(|choice| format!("{path}{name}: {choice}")));
         chart_values(&format!("{path}{name}."), below, lines);
     }
@@ -225,11 +332,20 @@ fn nothing_that_a_release_had_is_removed() -> Result<()> {
 
 #[test]
 fn only_a_changed_label_set_needs_the_setting() -> Result<()> {
-    let (then, now) = (tree::read(&recording(FIRST, "interface.txt"))?, router(program(ROUTER)?, FIRST, false)?);
-    for metric in
-        then.lines().filter_map(|line| line.strip_prefix("router ")).filter(|line| line.starts_with("metric "))
+    let (then, now) = (
+        tree::read(&recording(FIRST, "interface.txt"))?,
+        router(program(ROUTER)?, FIRST, false)?,
+    );
+    for metric in then
+        .lines()
+        .filter_map(|line| line.strip_prefix("router "))
+        .filter(|line| line.starts_with("metric "))
     {
-        assert_eq!(now.contains(metric), !metric.contains("webhooks_total{"), "{metric}");
+        assert_eq!(
+            now.contains(metric),
+            !metric.contains("webhooks_total{"),
+            "{metric}"
+        );
     }
     Ok(())
 }
@@ -245,8 +361,13 @@ fn the_example_configuration_of_each_release_is_valid() -> Result<()> {
 
 #[test]
 fn no_rule_or_dashboard_uses_a_deprecated_metric() -> Result<()> {
-    let families = gjallarhorn_exporter::tables().chain([gjallarhorn_router::families::TABLE]).flatten();
-    let deprecated: Vec<_> = families.filter(|family| family.is_deprecated()).map(|family| family.name).collect();
+    let families = gjallarhorn_exporter::tables()
+        .chain([gjallarhorn_router::families::TABLE])
+        .flatten();
+    let deprecated: Vec<_> = families
+        .filter(|family| family.is_deprecated())
+        .map(|family| family.name)
+        .collect();
     assert!(deprecated.contains(&"rpi_firmware_door"));
     for file in tree::files(&checkout(), ".yaml")?
         .iter()
@@ -265,9 +386,15 @@ fn no_rule_or_dashboard_uses_a_deprecated_metric() -> Result<()> {
 fn programs_and_chart_have_one_version() -> Result<()> {
     let version = env!("CARGO_PKG_VERSION");
     let chart = tree::read(&checkout().join("deploy/helm/gjallarhorn/Chart.yaml"))?;
-    assert!(chart.contains(&format!("\nversion: {version}\nappVersion: {version}\n")), "{chart}");
+    assert!(
+        chart.contains(&format!("\nversion: {version}\nappVersion: {version}\n")),
+        "{chart}"
+    );
     for name in [EXPORTER, ROUTER] {
-        assert!(output(Command::new(program(name)?).arg("--version"))?.starts_with(&format!("{name} {version} (")));
+        assert!(
+            output(Command::new(program(name)?).arg("--version"))?
+                .starts_with(&format!("{name} {version} ("))
+        );
     }
     Ok(())
 }

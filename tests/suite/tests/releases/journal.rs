@@ -28,7 +28,9 @@ struct Sent {
 pub(super) fn record(incident: &Incident, to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     for name in FILES {
-        let Ok(file) = fs::File::open(incident.router.state().join(name)) else { continue };
+        let Ok(file) = fs::File::open(incident.router.state().join(name)) else {
+            continue;
+        };
         io::copy(
             &mut GzEncoder::new(file, Compression::best()),
             &mut fs::File::create(to.join(format!("{name}.gz")))?,
@@ -36,16 +38,28 @@ pub(super) fn record(incident: &Incident, to: &Path) -> Result<()> {
     }
     let messages = incident.discord.messages().into_iter();
     let discord = messages.map(|message| json!({"content": message.content(), "flags": message.versions[0].body["flags"].as_u64().unwrap_or(0)}));
-    let sent = Sent { at: unix_now(), discord: discord.collect(), mail_ids: incident.mail_ids() };
-    Ok(fs::write(to.join("sent.json"), serde_json::to_string_pretty(&sent)? + "\n")?)
+    let sent = Sent {
+        at: unix_now(),
+        discord: discord.collect(),
+        mail_ids: incident.mail_ids(),
+    };
+    Ok(fs::write(
+        to.join("sent.json"),
+        serde_json::to_string_pretty(&sent)? + "\n",
+    )?)
 }
 
-/// Puts a recorded journal into `folder` and its messages into the fake Discord, which gives them the same ids again. Returns the ids
-/// of the mails.
+/// Puts a recorded journal into `folder` and its messages into the fake Discord, which gives them
+/// the same ids again. Returns the ids of the mails.
 fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String>> {
     for name in FILES {
-        let Ok(file) = fs::File::open(from.join(format!("{name}.gz"))) else { continue };
-        io::copy(&mut GzDecoder::new(file), &mut fs::File::create(folder.join(name))?)?;
+        let Ok(file) = fs::File::open(from.join(format!("{name}.gz"))) else {
+            continue;
+        };
+        io::copy(
+            &mut GzDecoder::new(file),
+            &mut fs::File::create(folder.join(name))?,
+        )?;
     }
     let sent: Sent = serde_json::from_slice(&fs::read(from.join("sent.json"))?)?;
     for message in &sent.discord {
@@ -60,7 +74,12 @@ fn restore(incident: &Incident, from: &Path, folder: &Path) -> Result<Vec<String
     let now = i64::try_from(unix_now())?;
     let event = json!({"ClockSet": {"by_ms": (now - 60 - i64::try_from(sent.at)?) * 1000}});
     let next = "SELECT MAX(seq) + 1 FROM (SELECT seq FROM event UNION SELECT seq FROM checkpoint)";
-    change(folder, &format!("INSERT INTO event VALUES(({next}), {now}000, 'clock-set', CAST('{event}' AS BLOB))"))?;
+    change(
+        folder,
+        &format!(
+            "INSERT INTO event VALUES(({next}), {now}000, 'clock-set', CAST('{event}' AS BLOB))"
+        ),
+    )?;
     Ok(sent.mail_ids)
 }
 
@@ -74,7 +93,11 @@ fn change(folder: &Path, sql: &str) -> Result<()> {
 
 fn restored(release: &'static str, ending: &str) -> Result<(Incident, Vec<String>)> {
     let incident = Incident::new(release, None)?;
-    let mail_ids = restore(&incident, &recording(release, ending), incident.router.state())?;
+    let mail_ids = restore(
+        &incident,
+        &recording(release, ending),
+        incident.router.state(),
+    )?;
     Ok((incident, mail_ids))
 }
 
@@ -82,11 +105,20 @@ fn restored(release: &'static str, ending: &str) -> Result<(Incident, Vec<String
 pub(super) fn each(test: fn(&'static str, &'static str) -> Result<()>) -> Result<()> {
     let start = |release| {
         ENDINGS.map(|ending| {
-            std::thread::spawn(move || test(release, ending).with_context(|| format!("{release}, {ending}")))
+            std::thread::spawn(move || {
+                test(release, ending).with_context(|| format!("{release}, {ending}"))
+            })
         })
     };
-    let results: Vec<_> = RELEASES.map(start).into_iter().flatten().map(|thread| thread.join().ok()).collect();
-    results.into_iter().try_for_each(|result| result.context("the test panicked")?)
+    let results: Vec<_> = RELEASES
+        .map(start)
+        .into_iter()
+        .flatten()
+        .map(|thread| thread.join().ok())
+        .collect();
+    results
+        .into_iter()
+        .try_for_each(|result| result.context("the test panicked")?)
 }
 
 #[test]
@@ -95,8 +127,16 @@ fn what_waited_arrives_nothing_rings_twice_and_old_messages_turn_green() -> Resu
         let (mut incident, mail_ids) = restored(release, ending)?;
         incident.router.start()?;
         incident.message("pool third")?;
-        let warnings = incident.router.log().matches("`intake` is deprecated, use `endpoint`").count();
-        ensure!(warnings == usize::from(release == FIRST), "{}", incident.router.log());
+        let warnings = incident
+            .router
+            .log()
+            .matches("`intake` is deprecated, use `endpoint`")
+            .count();
+        ensure!(
+            warnings == usize::from(release == FIRST),
+            "{}",
+            incident.router.log()
+        );
         incident.finish(&mail_ids)
     })
 }
@@ -107,15 +147,21 @@ fn an_upgrade_on_a_full_disk_sends_what_waited_and_loses_nothing() -> Result<()>
     each(|release, ending| {
         let (mut incident, folder) = (Incident::new(release, Some("size=8m"))?, temporary()?);
         let mail_ids = restore(&incident, &recording(release, ending), folder.path())?;
-        incident
-            .router
-            .on_disk(&format!("cp {}/* \"$1\" && ! cat /dev/zero >\"$1/filler\"", folder.path().display()))?;
+        incident.router.on_disk(&format!(
+            "cp {}/* \"$1\" && ! cat /dev/zero >\"$1/filler\"",
+            folder.path().display()
+        ))?;
         incident.router.start()?;
         incident.message("pool third")?;
-        ensure!(http::get(&incident.router.url("/-/ready"))?.status == 503, "the disk is not full");
+        ensure!(
+            http::get(&incident.router.url("/-/ready"))?.status == 503,
+            "the disk is not full"
+        );
         incident.router.on_disk("rm \"$1/filler\"")?;
         until("the journal", DEFAULT_TIMEOUT, || {
-            http::get(&incident.router.url("/-/ready")).ok().filter(|reply| reply.status == 200)
+            http::get(&incident.router.url("/-/ready"))
+                .ok()
+                .filter(|reply| reply.status == 200)
         })?;
         incident.finish(&mail_ids)
     })
@@ -126,7 +172,10 @@ fn an_upgrade_on_a_full_disk_sends_what_waited_and_loses_nothing() -> Result<()>
 fn a_migration_that_is_killed_at_any_point_loses_nothing() -> Result<()> {
     let (incident, _) = restored(FIRST, "restarted-and-killed")?;
     let state = incident.router.state();
-    let [journal, log_before] = [fs::read(state.join(FILES[0]))?, fs::read(state.join(FILES[1]))?];
+    let [journal, log_before] = [
+        fs::read(state.join(FILES[0]))?,
+        fs::read(state.join(FILES[1]))?,
+    ];
     let whole = Store::open(state)?.load()?;
     let log = fs::read(state.join(FILES[1]))?;
     assert!(
@@ -139,8 +188,14 @@ fn a_migration_that_is_killed_at_any_point_loses_nothing() -> Result<()> {
         let folder = temporary()?;
         fs::write(folder.path().join(FILES[0]), &journal)?;
         fs::write(folder.path().join(FILES[1]), &log[..written])?;
-        assert!(Store::open_read_only(folder.path())?.load()? == whole, "read-only, after {written} bytes");
-        assert!(Store::open(folder.path())?.load()? == whole, "after {written} bytes");
+        assert!(
+            Store::open_read_only(folder.path())?.load()? == whole,
+            "read-only, after {written} bytes"
+        );
+        assert!(
+            Store::open(folder.path())?.load()? == whole,
+            "after {written} bytes"
+        );
     }
     Ok(())
 }
@@ -149,14 +204,24 @@ fn a_migration_that_is_killed_at_any_point_loses_nothing() -> Result<()> {
 fn a_journal_that_cannot_be_understood_is_kept_and_reported() -> Result<()> {
     each(|release, ending| {
         let (mut incident, _) = restored(release, ending)?;
-        let (table, row) = if ending == "killed" { ("event", "kind = 'started'") } else { ("checkpoint", "true") };
-        change(incident.router.state(), &format!("UPDATE {table} SET body = x'0123' WHERE {row}"))?;
+        let (table, row) = if ending == "killed" {
+            ("event", "kind = 'started'")
+        } else {
+            ("checkpoint", "true")
+        };
+        change(
+            incident.router.state(),
+            &format!("UPDATE {table} SET body = x'0123' WHERE {row}"),
+        )?;
         incident.router.start()?;
         incident.message("a part of its journal is unreadable")?;
         incident.router.terminate(DEFAULT_TIMEOUT)?;
         let copy = Connection::open(incident.router.state().join("journal.db.unreadable"))?;
-        let kept: bool =
-            copy.query_row(&format!("SELECT COUNT(*) > 0 FROM {table} WHERE body = x'0123'"), [], |row| row.get(0))?;
+        let kept: bool = copy.query_row(
+            &format!("SELECT COUNT(*) > 0 FROM {table} WHERE body = x'0123'"),
+            [],
+            |row| row.get(0),
+        )?;
         ensure!(kept, "the copy lacks what could not be read");
         Ok(())
     })
@@ -171,6 +236,9 @@ fn a_journal_that_cannot_be_opened_is_reported_and_read_later() -> Result<()> {
     change(incident.router.state(), "ALTER TABLE away RENAME TO inbox")?;
     incident.message("pool third")?;
     let page = http::get(&incident.router.url("/"))?.text();
-    assert!(page.contains("pool first") && !page.contains("cannot open its journal"), "{page}");
+    assert!(
+        page.contains("pool first") && !page.contains("cannot open its journal"),
+        "{page}"
+    );
     Ok(())
 }

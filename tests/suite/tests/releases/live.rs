@@ -1,4 +1,5 @@
-//! Upgrades from the running programs of each release. These tests also write the recordings that are missing.
+//! Upgrades from the running programs of each release. These tests also write the recordings that
+//! are missing.
 
 use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation};
 use gjallarhorn_suite::quorum::faults;
@@ -8,14 +9,20 @@ use super::*;
 
 /// The sources of a release, with its programs in `bin`.
 fn built(release: &str) -> Result<PathBuf> {
-    let folder = std::env::var_os("GJALLARHORN_RELEASES").context("run this with: make prove STEPS=releases")?;
+    let folder = std::env::var_os("GJALLARHORN_RELEASES")
+        .context("run this with: make prove STEPS=releases")?;
     Ok(Path::new(&folder).join(release))
 }
 
 /// Whether this release is to be run: all are, unless `GJALLARHORN_RELEASE` names one.
 fn is_selected(release: &&str) -> bool {
     let named = std::env::var_os("GJALLARHORN_RELEASE");
-    assert!(named.iter().all(|named| RELEASES.iter().any(|known| named == known)), "{named:?} is no release");
+    assert!(
+        named
+            .iter()
+            .all(|named| RELEASES.iter().any(|known| named == known)),
+        "{named:?} is no release"
+    );
     named.is_none_or(|named| named == *release)
 }
 
@@ -63,7 +70,11 @@ fn ensure_recorded(release: &str, name: &str, lines: &Lines) -> Result<()> {
     }
     let recorded: Lines = tree::read(&file)?.lines().map(str::to_owned).collect();
     let different = Vec::from_iter(recorded.symmetric_difference(lines));
-    ensure!(different.is_empty(), "{} and the release differ in {different:#?}", file.display());
+    ensure!(
+        different.is_empty(),
+        "{} and the release differ in {different:#?}",
+        file.display()
+    );
     Ok(())
 }
 
@@ -75,7 +86,11 @@ fn the_recorded_behaviour_is_that_of_the_release() -> Result<()> {
         if !recording(release, "storage/served.txt").exists() {
             storage::record(&programs.join(EXPORTER), release)?;
         }
-        ensure_recorded(release, "behaviour.txt", &behaviour::list(&programs, &sources, release)?)?;
+        ensure_recorded(
+            release,
+            "behaviour.txt",
+            &behaviour::list(&programs, &sources, release)?,
+        )?;
     }
     Ok(())
 }
@@ -85,9 +100,17 @@ fn the_recorded_behaviour_is_that_of_the_release() -> Result<()> {
 fn the_setup_of_a_release_is_undone_after_an_upgrade_of_the_packages() -> Result<()> {
     for release in fully_recorded().filter(is_selected) {
         let (old_dist, new_dist) = (temporary()?, temporary()?);
-        let old = packages::pack(&built(release)?.join("bin"), &built(release)?, old_dist.path())?;
+        let old = packages::pack(
+            &built(release)?.join("bin"),
+            &built(release)?,
+            old_dist.path(),
+        )?;
         ensure_recorded(release, "packages.txt", &packages::list(&old)?)?;
-        undo::across_an_upgrade(release, &old, &packages::pack(&programs()?, &checkout(), new_dist.path())?)?;
+        undo::across_an_upgrade(
+            release,
+            &old,
+            &packages::pack(&programs()?, &checkout(), new_dist.path())?,
+        )?;
     }
     Ok(())
 }
@@ -99,7 +122,10 @@ fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Resu
         let cluster = Cluster::start(3)?;
         faults::wait_until_settled(&cluster)?;
         // The releases ask each other only with a configuration.
-        let exporters = cluster.nodes().iter().map(|node| HostExporter::start(node, Installation::Chart));
+        let exporters = cluster
+            .nodes()
+            .iter()
+            .map(|node| HostExporter::start(node, Installation::Chart));
         let mut exporters = exporters.collect::<Result<Vec<_>>>()?;
         for exporter in &mut exporters {
             exporter.restart_as(built(release)?.join("bin").join(EXPORTER), &cluster)?;
@@ -114,11 +140,18 @@ fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Resu
         }
         for next in 0..exporters.len() {
             exporters[next].restart_as(program(EXPORTER)?, &cluster)?;
-            exporters.iter().try_for_each(wait_for_reports).with_context(|| format!("{release}, after node {next}"))?;
+            exporters
+                .iter()
+                .try_for_each(wait_for_reports)
+                .with_context(|| format!("{release}, after node {next}"))?;
         }
         if release != FIRST {
-            let (code, said) = exporters[1].command_to_service(&["safe-to-stop", exporters[1].host()])?;
-            assert_ne!(code, 0, "the stop that the old release approved is forgotten: {said}");
+            let (code, said) =
+                exporters[1].command_to_service(&["safe-to-stop", exporters[1].host()])?;
+            assert_ne!(
+                code, 0,
+                "the stop that the old release approved is forgotten: {said}"
+            );
         }
         wait_for_yes(&exporters[0])?;
     }
@@ -127,14 +160,24 @@ fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Resu
 
 fn wait_for_yes(exporter: &HostExporter) -> Result<()> {
     let ask = || exporter.command_to_service(&["safe-to-stop", exporter.host()]);
-    until("a yes", DEFAULT_TIMEOUT, || (ask().ok()?.0 == 0).then_some(())).with_context(|| format!("{:?}", ask()))
+    until("a yes", DEFAULT_TIMEOUT, || {
+        (ask().ok()?.0 == 0).then_some(())
+    })
+    .with_context(|| format!("{:?}", ask()))
 }
 
-/// Waits for a new round in which a report could be read. After the first and the second step, one exporter has only those of the
-/// other release.
+/// Waits for a new round in which a report could be read. After the first and the second step, one
+/// exporter has only those of the other release.
 fn wait_for_reports(exporter: &HostExporter) -> Result<()> {
-    let last =
-        || exporter.page().ok()?.value("gjallarhorn_source_last_success_timestamp_seconds", &[r#"source="exporters""#]);
+    let last = || {
+        exporter.page().ok()?.value(
+            "gjallarhorn_source_last_success_timestamp_seconds",
+            &[r#"source="exporters""#],
+        )
+    };
     let before = last();
-    until("a report", DEFAULT_TIMEOUT, || (last() > before).then_some(())).with_context(|| exporter.log())
+    until("a report", DEFAULT_TIMEOUT, || {
+        (last() > before).then_some(())
+    })
+    .with_context(|| exporter.log())
 }

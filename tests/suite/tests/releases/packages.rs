@@ -4,13 +4,22 @@ use gjallarhorn_rig::debian::TIMEOUT;
 
 use super::*;
 
-/// Packs the programs of one folder with the script of some sources, into `dist`. Returns the packages.
+/// Packs the programs of one folder with the script of some sources, into `dist`. Returns the
+/// packages.
 pub(super) fn pack(programs: &Path, sources: &Path, dist: &Path) -> Result<Vec<PathBuf>> {
     std::os::unix::fs::symlink(programs, dist.join("x86_64-unknown-linux-musl"))?;
-    let script = Program::new("deb.sh", sources.join("scripts/deb.sh")).arg("amd64").env("GJALLARHORN_DIST", dist);
+    let script = Program::new("deb.sh", sources.join("scripts/deb.sh"))
+        .arg("amd64")
+        .env("GJALLARHORN_DIST", dist);
     // Debug programs are large. The script of f97d868a always uses xz, and follows only the level.
-    script.env("DPKG_DEB_COMPRESSOR_TYPE", "none").env("DPKG_DEB_COMPRESSOR_LEVEL", "0").run(TIMEOUT)?;
-    Ok(tree::files(dist, ".deb")?.iter().map(|file| dist.join(file)).collect())
+    script
+        .env("DPKG_DEB_COMPRESSOR_TYPE", "none")
+        .env("DPKG_DEB_COMPRESSOR_LEVEL", "0")
+        .run(TIMEOUT)?;
+    Ok(tree::files(dist, ".deb")?
+        .iter()
+        .map(|file| dist.join(file))
+        .collect())
 }
 
 /// The files of each package, with their modes.
@@ -19,8 +28,15 @@ pub(super) fn list(packages: &[PathBuf]) -> Result<Lines> {
     for package in packages {
         let ask = |flag: &str| Program::new("dpkg-deb", "dpkg-deb").arg(flag).arg(package);
         let name = ask("--field").arg("Package").run(TIMEOUT)?;
-        for line in ask("--contents").run(TIMEOUT)?.lines().filter(|line| !line.starts_with('d')) {
-            let ((mode, _), (_, path)) = line.split_once(' ').zip(line.split_once(" .")).context("no path")?;
+        for line in ask("--contents")
+            .run(TIMEOUT)?
+            .lines()
+            .filter(|line| !line.starts_with('d'))
+        {
+            let ((mode, _), (_, path)) = line
+                .split_once(' ')
+                .zip(line.split_once(" ."))
+                .context("no path")?;
             lines.insert(format!("{} {path} {mode}", name.trim()));
         }
     }

@@ -1,5 +1,5 @@
-//! The exporter opens what each release stored about SMART, datasets, coverage and dumps. The machine is a recording of real pools, with
-//! a smartctl that repeats a recorded answer.
+//! The exporter opens what each release stored about SMART, datasets, coverage and dumps. The
+//! machine is a recording of real pools, with a smartctl that repeats a recorded answer.
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::time::{Duration, UNIX_EPOCH};
@@ -13,9 +13,19 @@ const DAY: u64 = 86_400;
 const READINGS: &str = "var/lib/gjallarhorn-smart/disks.json";
 const DATASETS: &str = "state/zfs-datasets.yaml";
 /// The files of the recording, by their paths below the machine's root.
-const FILES: [&str; 4] = [READINGS, DATASETS, "state/coverage.yaml", "state/dumps/dumps.yaml"];
-/// The samples that depend on these files. Those about the data of `usb` depend on today's date instead.
-const REMEMBERED: [&str; 3] = ["smart_", r#"backup_data_state{type="dataset",data="tank/"#, "backup_part"];
+const FILES: [&str; 4] = [
+    READINGS,
+    DATASETS,
+    "state/coverage.yaml",
+    "state/dumps/dumps.yaml",
+];
+/// The samples that depend on these files. Those about the data of `usb` depend on today's date
+/// instead.
+const REMEMBERED: [&str; 3] = [
+    "smart_",
+    r#"backup_data_state{type="dataset",data="tank/"#,
+    "backup_part",
+];
 const SMARTCTL: &str = r#"#!/bin/sh
 for last; do :; done
 if [ "$last" = --scan ]; then echo '{"json_format_version":[1,0],"smartctl":{"version":[7,4],"exit_status":0},"devices":[]}'; else cat ".$last"; fi
@@ -29,11 +39,23 @@ struct Machine<'a> {
 impl<'a> Machine<'a> {
     /// With the pools `tank` and `usb`, and no disk for SMART yet.
     fn new(program: &'a Path, release: &str) -> Result<Self> {
-        let machine = Machine { program, root: temporary()? };
-        copy(&checkout().join("common/zfs/fixtures/2.3.9/snapshots"), machine.root.path())?;
-        fs::copy(recording(release, "storage/exporter.yaml"), machine.file("exporter.yaml"))?;
+        let machine = Machine {
+            program,
+            root: temporary()?,
+        };
+        copy(
+            &checkout().join("common/zfs/fixtures/2.3.9/snapshots"),
+            machine.root.path(),
+        )?;
+        fs::copy(
+            recording(release, "storage/exporter.yaml"),
+            machine.file("exporter.yaml"),
+        )?;
         write(&machine.file("bin/smartctl"), SMARTCTL)?;
-        fs::set_permissions(machine.file("bin/smartctl"), fs::Permissions::from_mode(0o755))?;
+        fs::set_permissions(
+            machine.file("bin/smartctl"),
+            fs::Permissions::from_mode(0o755),
+        )?;
         Ok(machine)
     }
 
@@ -41,10 +63,14 @@ impl<'a> Machine<'a> {
         self.root.path().join(path)
     }
 
-    /// Begins a boot in which the datasets of these pools are mounted. The kernel has a file for each mounted one.
+    /// Begins a boot in which the datasets of these pools are mounted. The kernel has a file for
+    /// each mounted one.
     fn boot(&self, id: &str, mounted: &[&str]) -> Result<()> {
         write(&self.file("proc/sys/kernel/random/boot_id"), id)?;
-        for (pool, objset) in ["tank", "usb"].into_iter().flat_map(|pool| (0..1024).map(move |objset| (pool, objset))) {
+        for (pool, objset) in ["tank", "usb"]
+            .into_iter()
+            .flat_map(|pool| (0..1024).map(move |objset| (pool, objset)))
+        {
             let file = self.file(&format!("proc/spl/kstat/zfs/{pool}/objset-{objset:#x}"));
             if mounted.contains(&pool) {
                 fs::write(file, "")?;
@@ -58,7 +84,8 @@ impl<'a> Machine<'a> {
     /// Plugs in an NVMe disk with so many media errors.
     fn disk(&self, name: &str, errors: u64) -> Result<()> {
         let recorded = tree::read(&checkout().join("exporters/zfs/fixtures/smart/7.4-nvme.json"))?;
-        let mut answer: serde_json::Value = serde_json::from_str(&recorded.replace("RIGNVMEGOOD", name))?;
+        let mut answer: serde_json::Value =
+            serde_json::from_str(&recorded.replace("RIGNVMEGOOD", name))?;
         answer["nvme_smart_health_information_log"]["media_errors"] = errors.into();
         write(&self.file(&format!("sys/class/nvme/{name}/serial")), name)?;
         write(&self.file(&format!("dev/{name}")), &answer.to_string())
@@ -70,7 +97,10 @@ impl<'a> Machine<'a> {
             let file = self.file(&format!("dumps/{name}-{}.sql", 50 - day));
             write(&file, &"INSERT INTO photos VALUES (1);\n".repeat(100))?;
             let time = UNIX_EPOCH + Duration::from_secs(unix_now() - day * DAY - 3600);
-            fs::File::options().write(true).open(file)?.set_modified(time)?;
+            fs::File::options()
+                .write(true)
+                .open(file)?
+                .set_modified(time)?;
         }
         Ok(())
     }
@@ -79,15 +109,26 @@ impl<'a> Machine<'a> {
     fn run(&self) -> Result<String> {
         let exporter = || {
             let path = format!("{}:/usr/bin:/bin", self.file("bin").display());
-            let program = Program::new("exporter", self.program).within(self.root.path()).env("PATH", path);
-            program.args(["--config=exporter.yaml", "--state-dir=state", "--root=.", "--log.level=warn"])
+            let program = Program::new("exporter", self.program)
+                .within(self.root.path())
+                .env("PATH", path);
+            program.args([
+                "--config=exporter.yaml",
+                "--state-dir=state",
+                "--root=.",
+                "--log.level=warn",
+            ])
         };
         let log = exporter().arg("read-smart").run(DEFAULT_TIMEOUT)?;
-        Ok(log + &exporter().args(["once", "--role=zfs,smart,backup"]).run(DEFAULT_TIMEOUT)?)
+        Ok(log
+            + &exporter()
+                .args(["once", "--role=zfs,smart,backup"])
+                .run(DEFAULT_TIMEOUT)?)
     }
 }
 
-/// Records the files after two boots. In the second one the datasets of `usb` are not mounted, one disk has new errors, and one is gone.
+/// Records the files after two boots. In the second one the datasets of `usb` are not mounted, one
+/// disk has new errors, and one is gone.
 pub(super) fn record(program: &Path, release: &str) -> Result<()> {
     let machine = Machine::new(program, release)?;
     machine.boot("first", &["tank", "usb"])?;
@@ -103,14 +144,21 @@ pub(super) fn record(program: &Path, release: &str) -> Result<()> {
     for file in FILES {
         write(&recorded(release, file), &tree::read(&machine.file(file))?)?;
     }
-    write(&recording(release, "storage/served.txt"), &text_of(&served(program, release, &FILES)?))
+    write(
+        &recording(release, "storage/served.txt"),
+        &text_of(&served(program, release, &FILES)?),
+    )
 }
 
 fn recorded(release: &str, file: &str) -> PathBuf {
-    recording(release, "storage").join(file.trim_start_matches("var/lib/").trim_start_matches("state/"))
+    recording(release, "storage").join(
+        file.trim_start_matches("var/lib/")
+            .trim_start_matches("state/"),
+    )
 }
 
-/// The recording gets older every day. This moves each time of the week before it was made, in seconds or days since 1970.
+/// The recording gets older every day. This moves each time of the week before it was made, in
+/// seconds or days since 1970.
 fn moved(text: &str, recorded_at: u64) -> String {
     let now = unix_now();
     let number = |digits: &str| match digits.parse::<u64>() {
@@ -124,39 +172,68 @@ fn moved(text: &str, recorded_at: u64) -> String {
         let digits = piece.trim_end_matches(|letter: char| !letter.is_ascii_digit());
         number(digits) + &piece[digits.len()..]
     };
-    text.split_inclusive(|letter: char| !letter.is_ascii_digit()).map(piece).collect()
+    text.split_inclusive(|letter: char| !letter.is_ascii_digit())
+        .map(piece)
+        .collect()
 }
 
-/// What a program knows in a third boot, with these files of the recording. Both disks are there with more errors, nothing is mounted,
-/// the dumps of the wiki are gone, and no target covers a dataset any more.
+/// What a program knows in a third boot, with these files of the recording. Both disks are there
+/// with more errors, nothing is mounted, the dumps of the wiki are gone, and no target covers a
+/// dataset any more.
 fn served(program: &Path, release: &str, files: &[&str]) -> Result<Lines> {
     let machine = Machine::new(program, release)?;
-    let recorded_at = yaml(&recorded(release, READINGS))?["written"].as_u64().context("the readings have no time")?;
+    let recorded_at = yaml(&recorded(release, READINGS))?["written"]
+        .as_u64()
+        .context("the readings have no time")?;
     for file in files {
-        write(&machine.file(file), &moved(&tree::read(&recorded(release, file))?, recorded_at))?;
+        write(
+            &machine.file(file),
+            &moved(&tree::read(&recorded(release, file))?, recorded_at),
+        )?;
     }
     machine.boot("third", &[])?;
     machine.disk("nvme0", 7)?;
     machine.disk("nvme1", 30)?;
     machine.dumps("shop", 0..8)?;
     let config = machine.file("exporter.yaml");
-    fs::write(&config, tree::read(&config)?.replace("covers:", "# covers:"))?;
+    fs::write(
+        &config,
+        tree::read(&config)?.replace("covers:", "# covers:"),
+    )?;
     let page = machine.run()?;
     ensure!(!page.contains("starting without"), "{page}");
-    let samples = page.lines().filter(|line| REMEMBERED.iter().any(|start| line.starts_with(start)));
-    let stable = samples
-        .map(|line| line.rsplit_once(' ').filter(|_| line.contains("_seconds")).map_or(line, |(series, _)| series));
-    // A recording cannot show that a dataset is unmounted, so no sample does. The file is written again with what is remembered.
+    let samples = page
+        .lines()
+        .filter(|line| REMEMBERED.iter().any(|start| line.starts_with(start)));
+    let stable = samples.map(|line| {
+        line.rsplit_once(' ')
+            .filter(|_| line.contains("_seconds"))
+            .map_or(line, |(series, _)| series)
+    });
+    // A recording cannot show that a dataset is unmounted, so no sample does. The file is written
+    // again with what is remembered.
     let datasets = tree::read(&machine.file(DATASETS))?;
-    ensure!(datasets.contains("third"), "the datasets were not stored: {datasets}");
-    let guids = datasets.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| digits.len() > 10);
-    Ok(stable.map(str::to_owned).chain(guids.map(|guid| format!("remembered dataset {guid}"))).collect())
+    ensure!(
+        datasets.contains("third"),
+        "the datasets were not stored: {datasets}"
+    );
+    let guids = datasets
+        .split(|letter: char| !letter.is_ascii_digit())
+        .filter(|digits| digits.len() > 10);
+    Ok(stable
+        .map(str::to_owned)
+        .chain(guids.map(|guid| format!("remembered dataset {guid}")))
+        .collect())
 }
 
 #[test]
 fn disks_datasets_copies_and_dumps_are_remembered() -> Result<()> {
     for release in fully_recorded() {
-        ensure_kept(release, "storage/served.txt", &served(&program(EXPORTER)?, release, &FILES)?)?;
+        ensure_kept(
+            release,
+            "storage/served.txt",
+            &served(&program(EXPORTER)?, release, &FILES)?,
+        )?;
     }
     Ok(())
 }
@@ -166,7 +243,10 @@ fn the_loss_of_any_file_is_noticed() -> Result<()> {
     for (release, lost) in fully_recorded().flat_map(|release| FILES.map(|file| (release, file))) {
         let others: Vec<_> = FILES.into_iter().filter(|file| *file != lost).collect();
         let now = served(&program(EXPORTER)?, release, &others)?;
-        assert!(ensure_kept(release, "storage/served.txt", &now).is_err(), "nothing depends on {lost} of {release}");
+        assert!(
+            ensure_kept(release, "storage/served.txt", &now).is_err(),
+            "nothing depends on {lost} of {release}"
+        );
     }
     Ok(())
 }
@@ -179,12 +259,25 @@ fn a_snapshot_that_a_release_has_read_back_is_not_read_again() -> Result<()> {
         copy(&recording(release, "read-back"), root.path())?;
         let file = root.path().join("state/read-back/music.yaml");
         let stored = yaml(&file)?["state"].take();
-        let read_at = stored["sampled"]["odin:/srv/music"].as_u64().context("no sample")?;
+        let read_at = stored["sampled"]["odin:/srv/music"]
+            .as_u64()
+            .context("no sample")?;
         write(&file, &moved(&tree::read(&file)?, read_at))?;
-        let once = Program::new("exporter", program(EXPORTER)?).within(root.path()).env("PASSWORD", "fixture");
-        let once = once.args(["once", "--role=backup", "--config=exporter.yaml", "--state-dir=state", "--root=."]);
+        let once = Program::new("exporter", program(EXPORTER)?)
+            .within(root.path())
+            .env("PASSWORD", "fixture");
+        let once = once.args([
+            "once",
+            "--role=backup",
+            "--config=exporter.yaml",
+            "--state-dir=state",
+            "--root=.",
+        ]);
         let page = once.run(DEFAULT_TIMEOUT)?;
-        assert!(page.contains(r#"backup_damaged{target="music"} 0"#), "{release}: {page}");
+        assert!(
+            page.contains(r#"backup_damaged{target="music"} 0"#),
+            "{release}: {page}"
+        );
         // Each read-back draws a new seed.
         assert_eq!(yaml(&file)?["state"]["seed"], stored["seed"], "{release}");
     }

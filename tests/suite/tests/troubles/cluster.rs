@@ -1,5 +1,6 @@
-//! The programs of a cluster: kube-state-metrics with the configuration of the home cluster, Sealed Secrets and CoreDNS. The API server is
-//! real, but has no nodes: the test writes the status of everything.
+//! The programs of a cluster: kube-state-metrics with the configuration of the home cluster, Sealed
+//! Secrets and CoreDNS. The API server is real, but has no nodes: the test writes the status of
+//! everything.
 
 use std::time::Duration;
 
@@ -116,7 +117,8 @@ fn flux_configuration() -> Result<String> {
     let release = tree::read(&checkout().join("deploy/cluster/parts/monitoring/release.yaml"))?;
     for document in yaml_serde::Deserializer::from_str(&release) {
         let object = Value::deserialize(document)?;
-        let state = &object["spec"]["values"]["kube-state-metrics"]["customResourceState"]["config"];
+        let state =
+            &object["spec"]["values"]["kube-state-metrics"]["customResourceState"]["config"];
         if !state.is_null() {
             return Ok(yaml_serde::to_string(state)?);
         }
@@ -129,11 +131,25 @@ fn kube_state_metrics(server: &ApiServer) -> Result<(Running, u16)> {
     let configuration = server.folder().join("flux.yaml");
     std::fs::write(&configuration, flux_configuration()?)?;
     let (port, telemetry) = (free_port()?, free_port()?);
-    let program = Program::new("kube-state-metrics", path).arg("--kubeconfig").arg(server.kubeconfig());
-    let program = program.arg("--custom-resource-state-config-file").arg(configuration);
-    let program = program.args(["--host=127.0.0.1", "--telemetry-host=127.0.0.1", &format!("--port={port}")]);
-    let mut running = program.arg(format!("--telemetry-port={telemetry}")).start()?;
-    running.wait_for_http(&format!("http://127.0.0.1:{port}/metrics"), 200, Duration::from_secs(60))?;
+    let program = Program::new("kube-state-metrics", path)
+        .arg("--kubeconfig")
+        .arg(server.kubeconfig());
+    let program = program
+        .arg("--custom-resource-state-config-file")
+        .arg(configuration);
+    let program = program.args([
+        "--host=127.0.0.1",
+        "--telemetry-host=127.0.0.1",
+        &format!("--port={port}"),
+    ]);
+    let mut running = program
+        .arg(format!("--telemetry-port={telemetry}"))
+        .start()?;
+    running.wait_for_http(
+        &format!("http://127.0.0.1:{port}/metrics"),
+        200,
+        Duration::from_secs(60),
+    )?;
     Ok((running, port))
 }
 
@@ -148,7 +164,9 @@ fn what_kubernetes_says_is_on_the_phone() -> Result<()> {
     let (_metrics, port) = kube_state_metrics(&server)?;
     let world = World::behind(&[(port, "odin".to_owned())], Pace::InOrder)?;
     let restarts = "kube_pod_container_status_restarts_total{pod=\"db-0\"}";
-    until("a healthy cluster", DEFAULT_TIMEOUT, || world.prometheus.value(restarts).ok()?)?;
+    until("a healthy cluster", DEFAULT_TIMEOUT, || {
+        world.prometheus.value(restarts).ok()?
+    })?;
 
     write(BROKEN)?;
     wait_until_firing(&world.discord, CASES)?;
@@ -180,12 +198,18 @@ fn a_secret_of_another_cluster_rings_until_it_is_encrypted_again() -> Result<()>
     let (port, metrics) = (free_port()?, free_port()?);
     let controller = server.like_a_pod("sealed-secrets", &format!("{programs}/controller"));
     let controller = controller.arg(format!("--listen-addr=127.0.0.1:{port}"));
-    let mut controller = controller.arg(format!("--listen-metrics-addr=127.0.0.1:{metrics}")).start()?;
+    let mut controller = controller
+        .arg(format!("--listen-metrics-addr=127.0.0.1:{metrics}"))
+        .start()?;
     let own = format!("http://127.0.0.1:{port}/v1/cert.pem");
     controller.wait_for_http(&own, 200, TIMEOUT)?;
     let world = World::behind(&[(metrics, "odin".to_owned())], Pace::InOrder)?;
     let kubeseal = provide("conda.sh", &["which", "kubeseal"])?;
-    let seal = |certificate: &str| server.shell(&format!("kubeseal='{kubeseal}' certificate={certificate}{SEAL}"));
+    let seal = |certificate: &str| {
+        server.shell(&format!(
+            "kubeseal='{kubeseal}' certificate={certificate}{SEAL}"
+        ))
+    };
 
     seal("other.crt")?;
     wait_until_firing(&world.discord, &cases)?;
@@ -207,8 +231,9 @@ for _ in range(3000):
 
 fn coredns(port: u16, plugins: &str) -> Result<Running> {
     let program = provide("conda.sh", &["which", "coredns"])?;
-    let mut running =
-        Program::new("coredns", "bash").args(["-c", COREDNS, &program, &port.to_string(), plugins]).start()?;
+    let mut running = Program::new("coredns", "bash")
+        .args(["-c", COREDNS, &program, &port.to_string(), plugins])
+        .start()?;
     running.wait_for_line("CoreDNS-", TIMEOUT)?;
     Ok(running)
 }
@@ -223,12 +248,20 @@ fn a_cluster_dns_whose_upstream_server_fails_rings() -> Result<()> {
     }];
     let (upstream_port, port, metrics) = (free_port()?, free_port()?, free_port()?);
     let upstream = coredns(upstream_port, "whoami")?;
-    let _server = coredns(port, &format!("prometheus 127.0.0.1:{metrics}\nforward . 127.0.0.1:{upstream_port}"))?;
-    let _client = Program::new("queries", "python3").args(["-c", QUERIES, &port.to_string()]).start()?;
+    let _server = coredns(
+        port,
+        &format!("prometheus 127.0.0.1:{metrics}\nforward . 127.0.0.1:{upstream_port}"),
+    )?;
+    let _client = Program::new("queries", "python3")
+        .args(["-c", QUERIES, &port.to_string()])
+        .start()?;
     let world = World::behind(&[(metrics, "odin".to_owned())], Pace::InOrder)?;
-    until("answered queries", TIMEOUT, || world.prometheus.value("coredns_dns_responses_total").ok()?)?;
+    until("answered queries", TIMEOUT, || {
+        world.prometheus.value("coredns_dns_responses_total").ok()?
+    })?;
 
-    // It is not enough to stop it: this version of CoreDNS counts a query without an answer as NOERROR (coredns/coredns#4726).
+    // It is not enough to stop it: this version of CoreDNS counts a query without an answer as
+    // NOERROR (coredns/coredns#4726).
     drop(upstream);
     let failing = coredns(upstream_port, "template ANY ANY {\nrcode SERVFAIL\n}")?;
     wait_until_firing(&world.discord, &cases)?;

@@ -1,6 +1,10 @@
-//! What goes wrong with a host: from a real node_exporter to the phone, and a real Prometheus that cannot store. Needs root.
+//! What goes wrong with a host: from a real node_exporter to the phone, and a real Prometheus that
+//! cannot store. Needs root.
 
-#![expect(clippy::disallowed_methods, reason = "the files that node_exporter reads are changed")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the files that node_exporter reads are changed"
+)]
 
 use std::fs;
 use std::path::PathBuf;
@@ -19,8 +23,8 @@ use super::{Case, check_rings, wait_until_firing, wait_until_resolved};
 /// Unpacking a package for the first time may need the network.
 const START: Duration = Duration::from_secs(300);
 
-/// Mounts a small disk as the root of the host, where only this process sees it, and starts node_exporter there. It also serves the
-/// pages of other exporters.
+/// Mounts a small disk as the root of the host, where only this process sees it, and starts
+/// node_exporter there. It also serves the pages of other exporters.
 const NODE_EXPORTER: &str = r#"
 cd "$1" && truncate --size 64M disk && mkfs.ext4 -q disk && mkdir root && mount -o loop disk root && mkdir -p host/proc/1 &&
 cp -r "${2%/rig/peers/peer.sh}/suite/pages" pages &&
@@ -31,7 +35,8 @@ exec "$2" node_exporter --path.procfs="$1/host/proc" --path.sysfs="$1/host/sys" 
   --collector.textfile.directory="$1/pages" --no-collector.timex --web.listen-address=127.0.0.1:"$3"
 "#;
 
-/// Starts Prometheus with a small disk. It scrapes itself: a few samples would fit into the last page of its log for minutes.
+/// Starts Prometheus with a small disk. It scrapes itself: a few samples would fit into the last
+/// page of its log for minutes.
 const PROMETHEUS: &str = r#"
 sed -i "s/PORT/$3/" "$1/prometheus.yml" && mount -t tmpfs -o size=24m tmpfs "$1/data" && exec "$2" prometheus --config.file="$1/prometheus.yml" --storage.tsdb.path="$1/data/tsdb" \
   --query.lookback-delta=10s --web.listen-address=127.0.0.1:"$3"
@@ -43,21 +48,39 @@ sed -i "s/PORT/$3/" "$1/prometheus.yml" && "$2" promtool tsdb create-blocks-from
 exec "$2" prometheus --config.file="$1/prometheus.yml" --storage.tsdb.path="$1/data" --web.listen-address=127.0.0.1:"$3"
 "#;
 
-/// Starts a line of shell with the folder, the script for peers and a free port as its arguments. Its mounts end with it.
+/// Starts a line of shell with the folder, the script for peers and a free port as its arguments.
+/// Its mounts end with it.
 fn start(script: &str, folder: &TempDir, ready: &str) -> Result<(Running, u16)> {
     let port = free_port()?;
-    let shell = Program::new("a peer with a disk of its own", "unshare").args(["--mount", "--propagation", "private"]);
+    let shell = Program::new("a peer with a disk of its own", "unshare").args([
+        "--mount",
+        "--propagation",
+        "private",
+    ]);
     let shell = shell.args(["sh", "-c", script, "sh"]).arg(folder.path());
-    let mut running = shell.arg(checkout().join("tests/rig/peers/peer.sh")).arg(port.to_string()).start()?;
+    let mut running = shell
+        .arg(checkout().join("tests/rig/peers/peer.sh"))
+        .arg(port.to_string())
+        .start()?;
     running.wait_for_http(&format!("http://127.0.0.1:{port}{ready}"), 200, START)?;
     Ok((running, port))
 }
 
 /// Runs a line of shell that sees the disk of `peer`, with the folder as `$1`.
 fn on_disk(peer: &Running, folder: &TempDir, line: &str) -> Result<()> {
-    let shell =
-        Program::new("shell", "nsenter").args(["--target", &peer.pid().to_string(), "--mount", "--", "sh", "-c"]);
-    shell.args([line, "sh"]).arg(folder.path()).run(DEFAULT_TIMEOUT).map(drop)
+    let shell = Program::new("shell", "nsenter").args([
+        "--target",
+        &peer.pid().to_string(),
+        "--mount",
+        "--",
+        "sh",
+        "-c",
+    ]);
+    shell
+        .args([line, "sh"])
+        .arg(folder.path())
+        .run(DEFAULT_TIMEOUT)
+        .map(drop)
 }
 
 /// A server, as far as node_exporter reads it.
@@ -74,7 +97,11 @@ impl Server {
         let tree = tree.arg(checkout().join("tests/suite/fixtures/server.tree"));
         tree.arg(folder.path().join("host")).run(DEFAULT_TIMEOUT)?;
         let (exporter, port) = start(NODE_EXPORTER, &folder, "/metrics")?;
-        Ok(Self { folder, exporter, port })
+        Ok(Self {
+            folder,
+            exporter,
+            port,
+        })
     }
 
     /// Changes what follows `series` on the page of another exporter.
@@ -90,7 +117,10 @@ impl Server {
 
     /// Changes a file of the host.
     pub(crate) fn set(&self, file: &str, content: &str) -> Result<()> {
-        Ok(fs::write(self.folder.path().join("host").join(file), content)?)
+        Ok(fs::write(
+            self.folder.path().join("host").join(file),
+            content,
+        )?)
     }
 }
 
@@ -167,14 +197,27 @@ const EVENTS: [Case; 3] = [
 fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
     let server = Server::start()?;
     let world = World::behind(&[(server.port, "odin".to_owned())], Pace::InOrder)?;
-    until("a healthy host", DEFAULT_TIMEOUT, || world.prometheus.value("node_network_speed_bytes").ok()?)?;
+    until("a healthy host", DEFAULT_TIMEOUT, || {
+        world.prometheus.value("node_network_speed_bytes").ok()?
+    })?;
 
-    FILES.iter().try_for_each(|(file, _, trouble)| server.set(file, trouble))?;
-    let disk = ("smartctl_exporter.prom", r#"smartctl_device_smart_status{device="sda"}"#);
+    FILES
+        .iter()
+        .try_for_each(|(file, _, trouble)| server.set(file, trouble))?;
+    let disk = (
+        "smartctl_exporter.prom",
+        r#"smartctl_device_smart_status{device="sda"}"#,
+    );
     server.report(disk.0, disk.1, " 1", " 0")?;
-    on_disk(&server.exporter, &server.folder, "fallocate --length 48M \"$1/root/log\"")?;
+    on_disk(
+        &server.exporter,
+        &server.folder,
+        "fallocate --length 48M \"$1/root/log\"",
+    )?;
     wait_until_firing(&world.discord, &STATES)?;
-    FILES.iter().try_for_each(|(file, well, _)| server.set(file, well))?;
+    FILES
+        .iter()
+        .try_for_each(|(file, well, _)| server.set(file, well))?;
     server.report(disk.0, disk.1, " 0", " 1")?;
     on_disk(&server.exporter, &server.folder, "rm \"$1/root/log\"")?;
     wait_until_resolved(&world.discord, &STATES)?;
@@ -185,7 +228,9 @@ fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
         let booted = unix_now() - uptime;
         server.set("proc/stat", &format!("btime {booted}\n"))?;
         let query = format!("node_boot_time_seconds == {booted}");
-        until("a scrape after the reboot", DEFAULT_TIMEOUT, || world.prometheus.value(&query).ok()?)?;
+        until("a scrape after the reboot", DEFAULT_TIMEOUT, || {
+            world.prometheus.value(&query).ok()?
+        })?;
     }
     check_rings(&world.discord, &[STATES.as_slice(), &EVENTS].concat())
 }
@@ -213,20 +258,40 @@ fn fires(alerts: &str) -> bool {
 fn a_prometheus_without_disk_space_says_that_no_alert_can_fire() -> Result<()> {
     let folder = temporary()?;
     let (prometheus, port) = start_prometheus(PROMETHEUS, &folder)?;
-    let alerts = || Some(http::get(&format!("http://127.0.0.1:{port}/api/v1/alerts")).ok()?.text());
+    let alerts = || {
+        Some(
+            http::get(&format!("http://127.0.0.1:{port}/api/v1/alerts"))
+                .ok()?
+                .text(),
+        )
+    };
     let up = format!("http://127.0.0.1:{port}/api/v1/query?query=up");
     let is_stored = || http::get(&up).is_ok_and(|reply| reply.text().contains("itself"));
-    until("samples and no alert", DEFAULT_TIMEOUT, || alerts().filter(|text| is_stored() && !fires(text)))?;
+    until("samples and no alert", DEFAULT_TIMEOUT, || {
+        alerts().filter(|text| is_stored() && !fires(text))
+    })?;
 
-    on_disk(&prometheus, &folder, "cat /dev/zero >\"$1/data/full\" || true")?;
-    let alert = until("the alert", DEFAULT_TIMEOUT, || alerts().filter(|text| fires(text)))?;
-    ensure!(alert.contains("its disk is full") && !alert.contains("clock"), "{alert}");
+    on_disk(
+        &prometheus,
+        &folder,
+        "cat /dev/zero >\"$1/data/full\" || true",
+    )?;
+    let alert = until("the alert", DEFAULT_TIMEOUT, || {
+        alerts().filter(|text| fires(text))
+    })?;
+    ensure!(
+        alert.contains("its disk is full") && !alert.contains("clock"),
+        "{alert}"
+    );
     on_disk(&prometheus, &folder, "rm \"$1/data/full\"")?;
-    until("its end", DEFAULT_TIMEOUT, || alerts().filter(|text| !fires(text)))?;
+    until("its end", DEFAULT_TIMEOUT, || {
+        alerts().filter(|text| !fires(text))
+    })?;
     Ok(())
 }
 
-/// Prometheus drops samples that are older than its data. The label gives this fault a wait of its own, which ends when the clock is set.
+/// Prometheus drops samples that are older than its data. The label gives this fault a wait of its
+/// own, which ends when the clock is set.
 #[test]
 #[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn a_prometheus_whose_clock_is_behind_its_data_names_the_clock() -> Result<()> {
@@ -234,11 +299,25 @@ fn a_prometheus_whose_clock_is_behind_its_data_names_the_clock() -> Result<()> {
     // The clock of a host without a battery is minutes behind, or in 1970.
     for behind in [1200, 57 * YEAR] {
         let folder = temporary()?;
-        fs::write(folder.path().join("samples"), format!("up{{job=\"node\"}} 1 {}\n# EOF\n", unix_now() + behind))?;
+        fs::write(
+            folder.path().join("samples"),
+            format!("up{{job=\"node\"}} 1 {}\n# EOF\n", unix_now() + behind),
+        )?;
         let (_prometheus, port) = start_prometheus(PROMETHEUS_WITH_DATA, &folder)?;
-        let alerts = || Some(http::get(&format!("http://127.0.0.1:{port}/api/v1/alerts")).ok()?.text());
-        let alert = until("the alert", DEFAULT_TIMEOUT, || alerts().filter(|text| fires(text)))?;
-        ensure!(alert.contains(r#""cause":"clock""#) && alert.contains("Its clock is behind"), "{alert}");
+        let alerts = || {
+            Some(
+                http::get(&format!("http://127.0.0.1:{port}/api/v1/alerts"))
+                    .ok()?
+                    .text(),
+            )
+        };
+        let alert = until("the alert", DEFAULT_TIMEOUT, || {
+            alerts().filter(|text| fires(text))
+        })?;
+        ensure!(
+            alert.contains(r#""cause":"clock""#) && alert.contains("Its clock is behind"),
+            "{alert}"
+        );
         ensure!(!alert.contains("disk"), "{alert}");
     }
     Ok(())

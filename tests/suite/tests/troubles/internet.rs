@@ -1,5 +1,5 @@
-//! DNS, the line and the gateway of a house fail one after the other, then its websites, and at last the exporter that watches them: each
-//! is one line on the phone, and ends.
+//! DNS, the line and the gateway of a house fail one after the other, then its websites, and at
+//! last the exporter that watches them: each is one line on the phone, and ends.
 
 use gjallarhorn_rig::chain::{Exporter, Machine, Pace, World};
 use gjallarhorn_rig::home_network::{HomeNetwork, Part, ROUTER};
@@ -71,13 +71,18 @@ const PARTS: [(Part, Case); 3] = [
 ];
 
 /// Starts a website again, with a certificate for this name that ends in this year.
-fn replace(home: &HomeNetwork, server: &mut Running, (website, name, end): (&str, &str, i32)) -> Result<()> {
+fn replace(
+    home: &HomeNetwork,
+    server: &mut Running,
+    (website, name, end): (&str, &str, i32),
+) -> Result<()> {
     server.kill()?;
     *server = home.website(website, name, end)?;
     Ok(())
 }
 
-/// Breaks and repairs each part of the network, then both websites. `success` is the metric of the six probes.
+/// Breaks and repairs each part of the network, then both websites. `success` is the metric of the
+/// six probes.
 fn break_each(
     home: &mut HomeNetwork,
     [cloud, wiki]: &mut [Running; 2],
@@ -85,7 +90,12 @@ fn break_each(
     success: &str,
 ) -> Result<Vec<Case>> {
     let phone = &world.discord;
-    let all_succeed = || world.prometheus.value(&format!("sum({success}) == 6")).ok()?;
+    let all_succeed = || {
+        world
+            .prometheus
+            .value(&format!("sum({success}) == 6"))
+            .ok()?
+    };
     until("the success of all probes", DEFAULT_TIMEOUT, all_succeed)?;
     for (part, case) in PARTS {
         home.stop(part)?;
@@ -100,13 +110,21 @@ fn break_each(
     replace(home, cloud, (CLOUD, CLOUD, 2099))?;
     replace(home, wiki, (WIKI, WIKI, 2099))?;
     wait_until_resolved(phone, &[DOWN, EXPIRED])?;
-    Ok(PARTS.into_iter().map(|(_, case)| case).chain([DOWN, EXPIRED]).collect())
+    Ok(PARTS
+        .into_iter()
+        .map(|(_, case)| case)
+        .chain([DOWN, EXPIRED])
+        .collect())
 }
 
 fn start_home() -> Result<(HomeNetwork, [Running; 2])> {
     let home = HomeNetwork::start()?;
-    home.host.shell("echo '0 2147483647' >/proc/sys/net/ipv4/ping_group_range")?;
-    let websites = [home.website(CLOUD, CLOUD, 2099)?, home.website(WIKI, WIKI, 2099)?];
+    home.host
+        .shell("echo '0 2147483647' >/proc/sys/net/ipv4/ping_group_range")?;
+    let websites = [
+        home.website(CLOUD, CLOUD, 2099)?,
+        home.website(WIKI, WIKI, 2099)?,
+    ];
     Ok((home, websites))
 }
 
@@ -139,17 +157,28 @@ fn blackbox_exporter_gives_the_same_lines() -> Result<()> {
     let (mut home, mut websites) = start_home()?;
     let page = tree::read(&checkout().join("docs/house.md"))?;
     let folder = temporary()?;
-    std::fs::write(folder.path().join("blackbox.yml"), yaml_block(&page, "modules:")?)?;
-    let program = Package::unpack("prometheus-blackbox-exporter")?.file("bin/prometheus-blackbox-exporter");
-    let program = home.host.program("blackbox_exporter", program).arg("--config.file");
+    std::fs::write(
+        folder.path().join("blackbox.yml"),
+        yaml_block(&page, "modules:")?,
+    )?;
+    let program =
+        Package::unpack("prometheus-blackbox-exporter")?.file("bin/prometheus-blackbox-exporter");
+    let program = home
+        .host
+        .program("blackbox_exporter", program)
+        .arg("--config.file");
     let _blackbox = program.arg(folder.path().join("blackbox.yml")).start()?;
     let forward = PortForward::start(&home.host, 9115)?;
     // Without any exporter of ours, ExporterDown would fire.
     let machine = Machine::new("2.3.9/healthy")?;
     let exporter = Exporter::start(&machine.root())?;
     let world = World::behind(&[(exporter.port, "odin".into())], Pace::InOrder)?;
-    let job = yaml_block(&page, "scrape_configs:")?.replace("scrape_configs:\n", "").replace("192.168.1.1", ROUTER);
-    world.prometheus.add_jobs(&job.replace("localhost:9115", &format!("127.0.0.1:{}", forward.port())))?;
+    let job = yaml_block(&page, "scrape_configs:")?
+        .replace("scrape_configs:\n", "")
+        .replace("192.168.1.1", ROUTER);
+    world
+        .prometheus
+        .add_jobs(&job.replace("localhost:9115", &format!("127.0.0.1:{}", forward.port())))?;
     let cases = break_each(&mut home, &mut websites, &world, "probe_success")?;
     check_rings(&world.discord, &cases)
 }

@@ -1,4 +1,5 @@
-//! What exporters of other projects report, from their pages to the phone: each trouble is one line, and nothing else rings.
+//! What exporters of other projects report, from their pages to the phone: each trouble is one
+//! line, and nothing else rings.
 
 use anyhow::Result;
 use gjallarhorn_rig::chain::{Pace, World};
@@ -71,17 +72,26 @@ const CHANGES: [(&str, &str, &str, &str, Case); 5] = [
 fn each_trouble_is_one_line_on_the_phone() -> Result<()> {
     let server = Server::start()?;
     let world = World::behind(&[(server.port, "odin".to_owned())], Pace::InOrder)?;
-    until("a healthy cluster", DEFAULT_TIMEOUT, || world.prometheus.value("kube_pod_info").ok()?)?;
+    until("a healthy cluster", DEFAULT_TIMEOUT, || {
+        world.prometheus.value("kube_pod_info").ok()?
+    })?;
     // DiskBadSectors compares with one sample every two minutes.
     let earlier = "min_over_time(smartctl_device_attribute[1d:2m])";
-    until("an earlier count of sectors", TIMEOUT, || world.prometheus.value(earlier).ok()?)?;
+    until("an earlier count of sectors", TIMEOUT, || {
+        world.prometheus.value(earlier).ok()?
+    })?;
     for (page, series, well, trouble, _) in CHANGES {
         server.report(page, series, well, trouble)?;
     }
     // The kernel also counts the container that was killed.
     server.set("proc/vmstat", "oom_kill 1\n")?;
     let expiry = CHANGES[2].1.replace("renewal", "expiration");
-    server.report("cert-manager.prom", &expiry, " 4102444800", &format!(" {}", unix_now() + 20 * 86_400))?;
+    server.report(
+        "cert-manager.prom",
+        &expiry,
+        " 4102444800",
+        &format!(" {}", unix_now() + 20 * 86_400),
+    )?;
     let cases = CHANGES.map(|(.., case)| case);
     wait_until_firing(&world.discord, &cases)?;
     for (page, series, well, trouble, _) in CHANGES {

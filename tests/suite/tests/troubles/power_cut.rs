@@ -1,5 +1,5 @@
-//! A power cut, a UPS that cannot be read, and an SD card that fails: what the phone shows, with the real server of a UPS and a real file
-//! system.
+//! A power cut, a UPS that cannot be read, and an SD card that fails: what the phone shows, with
+//! the real server of a UPS and a real file system.
 
 use std::path::PathBuf;
 
@@ -28,7 +28,8 @@ const DISK_ERRORS: Case = Case {
     line: "🟠 odin: disk mmcblk0p2 has errors, it may be read-only now. Save its data and replace it",
 };
 
-/// A small ext4 that is mounted where only its namespace sees it. The machine has it as `mmcblk0p2`.
+/// A small ext4 that is mounted where only its namespace sees it. The machine has it as
+/// `mmcblk0p2`.
 struct Card {
     mounts: Namespaces,
     folder: TempDir,
@@ -36,14 +37,20 @@ struct Card {
 
 impl Card {
     fn new() -> Result<Self> {
-        let card = Self { mounts: Namespaces::new("card")?, folder: temporary()? };
-        card.shell("mkdir -p mount machine/sys/fs/ext4 && truncate --size 16M disk && mkfs.ext4 -q disk")?;
+        let card = Self {
+            mounts: Namespaces::new("card")?,
+            folder: temporary()?,
+        };
+        card.shell(
+            "mkdir -p mount machine/sys/fs/ext4 && truncate --size 16M disk && mkfs.ext4 -q disk",
+        )?;
         card.mount()?;
         Ok(card)
     }
 
     fn shell(&self, line: &str) -> Result<String> {
-        self.mounts.shell(&format!("cd '{}' && {line}", self.folder.path().display()))
+        self.mounts
+            .shell(&format!("cd '{}' && {line}", self.folder.path().display()))
     }
 
     fn mount(&self) -> Result<()> {
@@ -66,7 +73,13 @@ fn a_power_cut_and_a_failing_disk_are_told_once_each() -> Result<()> {
     let config = format!("house: {{ups: ['{}'], interval: 10s}}\n", ups.address());
     let exporter = Exporter::configured(&card.machine(), &config)?;
     // Its server needs a moment until it has data, and the shortened rules would report that.
-    until("the UPS", TIMEOUT, || exporter.page().ok()?.value("house_ups_up", &[]).filter(|up| *up == 1.0))?;
+    until("the UPS", TIMEOUT, || {
+        exporter
+            .page()
+            .ok()?
+            .value("house_ups_up", &[])
+            .filter(|up| *up == 1.0)
+    })?;
     let world = World::behind(&[(exporter.port, "odin".into())], Pace::Hasty("house.yaml"))?;
     let phone = &world.discord;
 

@@ -1,4 +1,5 @@
-//! A Debian server in a virtual machine, with its own node_exporter: its clock is not set, a service fails, and its pool loses a disk.
+//! A Debian server in a virtual machine, with its own node_exporter: its clock is not set, a
+//! service fails, and its pool loses a disk.
 
 use gjallarhorn_rig::chain::{Pace, World};
 use gjallarhorn_rig::guest::Guest;
@@ -35,7 +36,8 @@ find . -type f \( -name '*timesync*' -o -path '*/bin/prometheus-node-exporter' \
 "#;
 
 /// The only time server runs in the guest, and answers with the guest's own time (RFC 4330).
-/// `timedatectl set-ntp` is not used: it reloads systemd, and in the emulator the call can time out.
+/// `timedatectl set-ntp` is not used: it reloads systemd, and in the emulator the call can time
+/// out.
 const INSTALL: &str = r#"
 set -e
 tar -xf /tmp/programs.tar -C / --keep-directory-symlink
@@ -66,15 +68,23 @@ until timedatectl | grep -q 'synchronized: yes'; do sleep 1; done
 #[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_wrong_clock_a_failed_service_and_a_lost_disk_ring_once_each() -> Result<()> {
     let folder = temporary()?;
-    Program::new("mmdebstrap", "bash").args(["-euc", DOWNLOAD]).within(folder.path()).run(TIMEOUT)?;
+    Program::new("mmdebstrap", "bash")
+        .args(["-euc", DOWNLOAD])
+        .within(folder.path())
+        .run(TIMEOUT)?;
     let (exporter, node_exporter) = (free_port()?, free_port()?);
     let guest = Guest::start_with_systemd(&[(exporter, 19134), (node_exporter, 9100)])?;
     guest.put(&folder.path().join("programs.tar"), "/tmp/programs.tar")?;
-    guest.put(&program("gjallarhorn-exporter")?, "/usr/local/bin/gjallarhorn-exporter")?;
+    guest.put(
+        &program("gjallarhorn-exporter")?,
+        "/usr/local/bin/gjallarhorn-exporter",
+    )?;
     guest.shell(INSTALL)?;
     let world = World::behind(&[(exporter, "odin".to_owned())], Pace::InOrder)?;
     world.prometheus.add_jobs(&node_job(node_exporter))?;
-    until("a synchronised clock", TIMEOUT, || world.prometheus.value("node_timex_sync_status == 1").ok()?)?;
+    until("a synchronised clock", TIMEOUT, || {
+        world.prometheus.value("node_timex_sync_status == 1").ok()?
+    })?;
 
     guest
         .shell("systemctl stop systemd-timesyncd && date --set '+3 seconds' && systemctl kill --signal=KILL photos")?;

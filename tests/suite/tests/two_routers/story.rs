@@ -65,21 +65,36 @@ pub(super) struct Story {
 }
 
 fn text(version: &Version) -> String {
-    let files = version.files.iter().map(|file| String::from_utf8_lossy(&file.content));
+    let files = version
+        .files
+        .iter()
+        .map(|file| String::from_utf8_lossy(&file.content));
     version.body.to_string() + &files.collect::<String>()
 }
 
 fn ends<'a>(messages: &'a [Message], pool: &str) -> Vec<&'a Version> {
-    let is_end = |version: &&Version| version.content().starts_with('✅') && text(version).contains(pool);
-    messages.iter().flat_map(|message| &message.versions).filter(is_end).collect()
+    let is_end =
+        |version: &&Version| version.content().starts_with('✅') && text(version).contains(pool);
+    messages
+        .iter()
+        .flat_map(|message| &message.versions)
+        .filter(is_end)
+        .collect()
 }
 
 impl Story {
-    /// Starts all programs, and waits until the cluster has settled and the routers are no longer new.
+    /// Starts all programs, and waits until the cluster has settled and the routers are no longer
+    /// new.
     pub(super) fn begin(asks_prometheus: bool) -> Result<Story> {
         let pair = Pair::new(asks_prometheus)?;
         let (started, tally) = (Instant::now(), Tally::default());
-        let mut story = Story { pair, tally, started, troubles: Vec::new(), diary: Vec::new() };
+        let mut story = Story {
+            pair,
+            tally,
+            started,
+            troubles: Vec::new(),
+            diary: Vec::new(),
+        };
         for part in Part::ALL {
             (0..2).try_for_each(|machine| story.pair.start(machine, part))?;
         }
@@ -103,11 +118,19 @@ impl Story {
     /// Breaks a new pool, on a new host or on that of an earlier trouble. Returns its number.
     pub(super) fn break_pool(&mut self, is_plain: bool, beside: Option<usize>) -> usize {
         let number = self.troubles.len();
-        let host = beside.map_or(format!("host{number:03}"), |other| self.troubles[other].host.clone());
+        let host = beside.map_or(format!("host{number:03}"), |other| {
+            self.troubles[other].host.clone()
+        });
         let pool = Story::pool(number);
         self.pair.pools.set(&host, &pool, is_plain, true);
         self.note(format!("{pool} of {host} breaks"));
-        self.troubles.push(Trouble { host, pool, is_plain, began: self.now(), ended: None });
+        self.troubles.push(Trouble {
+            host,
+            pool,
+            is_plain,
+            began: self.now(),
+            ended: None,
+        });
         number
     }
 
@@ -117,7 +140,12 @@ impl Story {
 
     pub(super) fn repair(&mut self, number: usize) {
         self.troubles[number].ended = Some(self.now());
-        let Trouble { host, pool, is_plain, .. } = &self.troubles[number];
+        let Trouble {
+            host,
+            pool,
+            is_plain,
+            ..
+        } = &self.troubles[number];
         self.pair.pools.set(host, pool, *is_plain, false);
         self.note(format!("{pool} is repaired"));
     }
@@ -130,13 +158,19 @@ impl Story {
             .collect()
     }
 
-    /// Waits until the end of each repaired pool was told, and a minute more for what may follow. One that is missing is judged later.
+    /// Waits until the end of each repaired pool was told, and a minute more for what may follow.
+    /// One that is missing is judged later.
     pub(super) fn wait_for_ends(&self) {
         drop(until("all ends", LAST_ENDS, || {
             self.pass(5);
             let messages = self.pair.phone.messages();
-            let mut repaired = self.troubles.iter().filter(|trouble| trouble.ended.is_some());
-            repaired.all(|trouble| !ends(&messages, &trouble.pool).is_empty()).then_some(())
+            let mut repaired = self
+                .troubles
+                .iter()
+                .filter(|trouble| trouble.ended.is_some());
+            repaired
+                .all(|trouble| !ends(&messages, &trouble.pool).is_empty())
+                .then_some(())
         }));
         self.pass(60);
     }
@@ -150,18 +184,36 @@ impl Story {
         }
         for message in &messages {
             for (index, version) in message.versions.iter().enumerate() {
-                let how =
-                    ["edit", "silent", "RING"][usize::from(index == 0) + usize::from(index == 0 && message.rang())];
-                let mark = if text(version).contains("possibly repeated") { " (marked)" } else { "" };
+                let how = ["edit", "silent", "RING"]
+                    [usize::from(index == 0) + usize::from(index == 0 && message.rang())];
+                let mark = if text(version).contains("possibly repeated") {
+                    " (marked)"
+                } else {
+                    ""
+                };
                 let line = version.content().lines().next().unwrap_or_default();
-                self.diary.push((version.at, format!("    {how} {}: {line}{mark}", message.id)));
+                self.diary.push((
+                    version.at,
+                    format!("    {how} {}: {line}{mark}", message.id),
+                ));
             }
         }
         self.diary.sort();
-        let lines: String = self.diary.iter().map(|(at, text)| format!("{:5} {text}\n", at.as_secs())).collect();
-        let logs = if self.tally.mistakes.is_empty() { String::new() } else { self.pair.log(0) + &self.pair.log(1) };
+        let lines: String = self
+            .diary
+            .iter()
+            .map(|(at, text)| format!("{:5} {text}\n", at.as_secs()))
+            .collect();
+        let logs = if self.tally.mistakes.is_empty() {
+            String::new()
+        } else {
+            self.pair.log(0) + &self.pair.log(1)
+        };
         report(&format!("--- {name}: {:?}\n{lines}{logs}", self.tally));
-        self.tally.mistakes.iter_mut().for_each(|mistake| *mistake = format!("{name}: {mistake}"));
+        self.tally
+            .mistakes
+            .iter_mut()
+            .for_each(|mistake| *mistake = format!("{name}: {mistake}"));
         self.tally
     }
 
@@ -170,16 +222,29 @@ impl Story {
         let tally = &mut self.tally;
         tally.alerts += 1;
         // The ring about another alert of the group may mention it in its advice.
-        let names =
-            |ring: &Version| ring.content().lines().any(|line| line.contains(pool) && !line.starts_with("**Do:**"));
-        let again = rings.iter().skip(1).filter(|ring| names(ring) || !ring.files.is_empty());
+        let names = |ring: &Version| {
+            ring.content()
+                .lines()
+                .any(|line| line.contains(pool) && !line.starts_with("**Do:**"))
+        };
+        let again = rings
+            .iter()
+            .skip(1)
+            .filter(|ring| names(ring) || !ring.files.is_empty());
         let (revived, duplicates): (Vec<_>, Vec<_>) =
             again.partition(|ring| trouble.ended.is_some_and(|ended| ring.at > ended));
         tally.revived += revived.len();
         tally.duplicates += duplicates.len();
-        let unmarked = rings.iter().take(1).chain(duplicates).filter(|ring| !text(ring).contains("possibly repeated"));
+        let unmarked = rings
+            .iter()
+            .take(1)
+            .chain(duplicates)
+            .filter(|ring| !text(ring).contains("possibly repeated"));
         tally.unmarked += usize::from(unmarked.count() > 1);
-        match rings.first().map(|first| first.at.saturating_sub(trouble.began)) {
+        match rings
+            .first()
+            .map(|first| first.at.saturating_sub(trouble.began))
+        {
             Some(delay) if delay <= TOLD_WITHIN => tally.slowest = tally.slowest.max(delay),
             delay => tally.mistakes.push(format!("{pool} rang after {delay:?}")),
         }
@@ -188,13 +253,20 @@ impl Story {
     fn judge_end(&mut self, trouble: &Trouble, messages: &[Message]) {
         let pool = &trouble.pool;
         let ends = ends(messages, pool);
-        for early in ends.iter().filter(|end| trouble.ended.is_none_or(|ended| end.at < ended)) {
+        for early in ends
+            .iter()
+            .filter(|end| trouble.ended.is_none_or(|ended| end.at < ended))
+        {
             self.tally.false_ends += 1;
-            self.tally.mistakes.push(format!("a false ✅ about {pool} at {:?}", early.at));
+            self.tally
+                .mistakes
+                .push(format!("a false ✅ about {pool} at {:?}", early.at));
         }
         self.tally.ended += usize::from(trouble.ended.is_some());
         if trouble.ended.is_some() && ends.is_empty() {
-            self.tally.mistakes.push(format!("the end of {pool} was never told"));
+            self.tally
+                .mistakes
+                .push(format!("the end of {pool} was never told"));
         }
     }
 }

@@ -39,13 +39,28 @@ fn mistakes_in_jobs_and_rules(version: Version) -> Result<()> {
             && output.contains("- job_name: gjallarhorn-router\n"),
         "{output}"
     );
-    load(&[("scrape_interval: 5s", "scrape_interval: 3m"), ("evaluation_interval: 5s", "evaluation_interval: 5m")])?;
-    stack.until_told(1, &["`gjallarhorn-exporter` is scraped only every 3 min", "are evaluated only every 5 min"])?;
+    load(&[
+        ("scrape_interval: 5s", "scrape_interval: 3m"),
+        ("evaluation_interval: 5s", "evaluation_interval: 5m"),
+    ])?;
+    stack.until_told(
+        1,
+        &[
+            "`gjallarhorn-exporter` is scraped only every 3 min",
+            "are evaluated only every 5 min",
+        ],
+    )?;
     load(&[(
         "alerting: {",
         "alerting: {alert_relabel_configs: [{source_labels: [severity], regex: critical, action: drop}], ",
     )])?;
-    stack.until_told(0, &["not checked: `alert_relabel_configs` may drop alerts", "not proven"])?;
+    stack.until_told(
+        0,
+        &[
+            "not checked: `alert_relabel_configs` may drop alerts",
+            "not proven",
+        ],
+    )?;
 
     let exporter = "  - {job_name: gjallarhorn-exporter, static_configs: [";
     let twice = format!(
@@ -53,7 +68,10 @@ fn mistakes_in_jobs_and_rules(version: Version) -> Result<()> {
     );
     let router = format!("127.0.0.1:{}", stack.router.port);
     load(&[
-        (exporter, &format!("{twice}  - {{job_name: zfs, static_configs: [")),
+        (
+            exporter,
+            &format!("{twice}  - {{job_name: zfs, static_configs: ["),
+        ),
         (&router, &format!("127.0.0.1:{closed}")),
     ])?;
     stack.until_told(
@@ -67,7 +85,10 @@ fn mistakes_in_jobs_and_rules(version: Version) -> Result<()> {
         ],
     )?;
     load(&[(&stack.prometheus.good, "global: {}\n")])?;
-    stack.until_told(1, &["it knows no Alertmanager", "their rules are not loaded"])?;
+    stack.until_told(
+        1,
+        &["it knows no Alertmanager", "their rules are not loaded"],
+    )?;
     Ok(())
 }
 
@@ -76,12 +97,21 @@ fn rules_of_another_project_or_release(version: Version) -> Result<()> {
     let other = stack.folder.path().join("other.yaml");
     std::fs::write(&other, OTHER_RULES)?;
     let rules = format!("'{}/rules/essential/", checkout().display());
-    let (all, some) = (format!("{rules}*.yaml'"), format!("{rules}zfs.yaml', {other:?}"));
+    let (all, some) = (
+        format!("{rules}*.yaml'"),
+        format!("{rules}zfs.yaml', {other:?}"),
+    );
     stack.prometheus.load(&[(&all, &some)])?;
     // Alertmanager keeps the alert of a rule that is gone for some minutes.
     let end = r#"[{"labels": {"alertname": "Watchdog", "severity": "info", "site": "home"}}]"#;
-    let (alerts, now) = (format!("http://127.0.0.1:{}/api/v2/alerts", stack.alertmanager.port), date()?);
-    let end = end.replace("}}]", &format!(r#"}}, "startsAt": "{now}", "endsAt": "{now}"}}]"#));
+    let (alerts, now) = (
+        format!("http://127.0.0.1:{}/api/v2/alerts", stack.alertmanager.port),
+        date()?,
+    );
+    let end = end.replace(
+        "}}]",
+        &format!(r#"}}, "startsAt": "{now}", "endsAt": "{now}"}}]"#),
+    );
     assert_eq!(http::post(&alerts, &[], end.as_bytes())?.status, 200);
     let output = stack.until_told(
         1,
@@ -90,20 +120,38 @@ fn rules_of_another_project_or_release(version: Version) -> Result<()> {
             "its alert `Watchdog` is that of another project",
             "their rules are not loaded: ",
             "warning: these rule files are of an older release",
-            &format!("whose alerts end when data is missing: {}.", other.display()),
+            &format!(
+                "whose alerts end when data is missing: {}.",
+                other.display()
+            ),
         ],
     )?;
-    assert!(output.contains("watching.yaml") && !output.contains("zfs.yaml"), "{output}");
+    assert!(
+        output.contains("watching.yaml") && !output.contains("zfs.yaml"),
+        "{output}"
+    );
 
-    let (right, wrong) = (format!("127.0.0.1:{}", stack.alertmanager.port), format!("127.0.0.1:{}", free_port()?));
+    let (right, wrong) = (
+        format!("127.0.0.1:{}", stack.alertmanager.port),
+        format!("127.0.0.1:{}", free_port()?),
+    );
     stack.prometheus.load(&[(&all, &some), (&right, &wrong)])?;
-    stack
-        .until_told(1, &[&format!("alerts are sent to http://{wrong}/api/v2/alerts only"), &format!("['{right}']")])?;
+    stack.until_told(
+        1,
+        &[
+            &format!("alerts are sent to http://{wrong}/api/v2/alerts only"),
+            &format!("['{right}']"),
+        ],
+    )?;
     Ok(())
 }
 
 fn date() -> Result<String> {
-    Ok(Program::new("date", "date").args(["-u", "+%FT%T.%3NZ"]).run(DEFAULT_TIMEOUT)?.trim().to_owned())
+    Ok(Program::new("date", "date")
+        .args(["-u", "+%FT%T.%3NZ"])
+        .run(DEFAULT_TIMEOUT)?
+        .trim()
+        .to_owned())
 }
 
 fn tls_a_password_and_a_path(version: Version) -> Result<()> {
@@ -112,9 +160,13 @@ fn tls_a_password_and_a_path(version: Version) -> Result<()> {
     let folder = temporary()?;
     let at = folder.path().display();
     let line = "req -x509 -newkey rsa:2048 -nodes -subj /CN=odin -keyout key.pem -out cert.pem";
-    Program::new("openssl", "openssl").args(line.split(' ')).within(folder.path()).run(DEFAULT_TIMEOUT)?;
-    let web =
-        format!("tls_server_config: {{cert_file: cert.pem, key_file: key.pem}}\nbasic_auth_users: {{me: '{HASH}'}}\n");
+    Program::new("openssl", "openssl")
+        .args(line.split(' '))
+        .within(folder.path())
+        .run(DEFAULT_TIMEOUT)?;
+    let web = format!(
+        "tls_server_config: {{cert_file: cert.pem, key_file: key.pem}}\nbasic_auth_users: {{me: '{HASH}'}}\n"
+    );
     std::fs::write(folder.path().join("web.yaml"), web)?;
     std::fs::write(folder.path().join("password"), "word\n")?;
     let login = format!("basic_auth: {{username: me, password_file: {at}/password}}, ");
@@ -130,7 +182,13 @@ fn tls_a_password_and_a_path(version: Version) -> Result<()> {
         },
     )?;
 
-    let wall = || http::get(&stack.router.url("/wall")).ok()?.text().contains("tank").then_some(());
+    let wall = || {
+        http::get(&stack.router.url("/wall"))
+            .ok()?
+            .text()
+            .contains("tank")
+            .then_some(())
+    };
     until("the pool on the wall", DEFAULT_TIMEOUT, wall)?;
     let config: Config = load(&stack.router.config())?;
     let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
@@ -138,15 +196,27 @@ fn tls_a_password_and_a_path(version: Version) -> Result<()> {
     runtime::block_on(async {
         assert!(!alertmanagers.ask().await?.groups.is_empty());
         let tomorrow = Timestamp(i64::try_from(unix_now() + 86_400)? * 1000);
-        alertmanagers.silence(&[("pool".to_owned(), "usb".to_owned())].into(), tomorrow).await
+        alertmanagers
+            .silence(&[("pool".to_owned(), "usb".to_owned())].into(), tomorrow)
+            .await
     })?;
 
     let config = read(&stack.router.config())?;
     for (gone, key) in [(&login, "basic_auth"), (&root, "extra_root_file")] {
         std::fs::write(stack.router.config(), config.replace(gone, ""))?;
-        stack.tells(1, &[&format!("`prometheus_access.{key}`"), &format!("`alertmanager_access.{key}`")])?;
+        stack.tells(
+            1,
+            &[
+                &format!("`prometheus_access.{key}`"),
+                &format!("`alertmanager_access.{key}`"),
+            ],
+        )?;
     }
     Ok(())
 }
 
-with_both_versions!(mistakes_in_jobs_and_rules, rules_of_another_project_or_release, tls_a_password_and_a_path);
+with_both_versions!(
+    mistakes_in_jobs_and_rules,
+    rules_of_another_project_or_release,
+    tls_a_password_and_a_path
+);

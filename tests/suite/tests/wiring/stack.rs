@@ -44,11 +44,27 @@ impl Server {
     ) -> Result<Server> {
         let file = folder.path().join(format!("{name}.yml"));
         std::fs::write(&file, &good)?;
-        let program = peer(name).env("GJALLARHORN_PEERS", if version == Version::Newest { "newest" } else { "debian" });
-        let program = program.arg(format!("--config.file={}", file.display())).args(flags);
-        let mut running = program.arg(format!("--web.listen-address=127.0.0.1:{port}")).start()?;
+        let program = peer(name).env(
+            "GJALLARHORN_PEERS",
+            if version == Version::Newest {
+                "newest"
+            } else {
+                "debian"
+            },
+        );
+        let program = program
+            .arg(format!("--config.file={}", file.display()))
+            .args(flags);
+        let mut running = program
+            .arg(format!("--web.listen-address=127.0.0.1:{port}"))
+            .start()?;
         running.wait_for_line("Listening on", START)?;
-        Ok(Server { port, good, file, running })
+        Ok(Server {
+            port,
+            good,
+            file,
+            running,
+        })
     }
 
     /// Loads the good configuration with these replacements.
@@ -63,17 +79,28 @@ impl Server {
 
     fn reload(&self, text: &str, status: u16) -> Result<()> {
         std::fs::write(&self.file, text)?;
-        let reply = http::post(&format!("http://127.0.0.1:{}/-/reload", self.port), &[], b"")?;
-        ensure!(reply.status == status, "{}\n{}", reply.text(), self.running.log());
+        let reply = http::post(
+            &format!("http://127.0.0.1:{}/-/reload", self.port),
+            &[],
+            b"",
+        )?;
+        ensure!(
+            reply.status == status,
+            "{}\n{}",
+            reply.text(),
+            self.running.log()
+        );
         Ok(())
     }
 }
 
 fn changed(text: &str, changes: &[(&str, &str)]) -> Result<String> {
-    changes.iter().try_fold(text.to_owned(), |text, (from, to)| {
-        ensure!(text.contains(from), "no `{from}` in\n{text}");
-        Ok(text.replace(from, to))
-    })
+    changes
+        .iter()
+        .try_fold(text.to_owned(), |text, (from, to)| {
+            ensure!(text.contains(from), "no `{from}` in\n{text}");
+            Ok(text.replace(from, to))
+        })
 }
 
 /// How the two servers are protected.
@@ -116,23 +143,49 @@ impl Stack {
         let further = format!(
             "prometheus: {prometheus}\nalertmanagers: ['{alertmanager}']\nprometheus_access: {access}\nalertmanager_access: {access}\n"
         );
-        let mut router = Router::prepare(&Wiring { further, settle: "0s", ..Wiring::default() })?;
+        let mut router = Router::prepare(&Wiring {
+            further,
+            settle: "0s",
+            ..Wiring::default()
+        })?;
         router.start()?;
-        let flags =
-            |url: &str, own: &[String]| [&guard.flags[..], own, &[format!("--web.external-url={url}")]].concat();
+        let flags = |url: &str, own: &[String]| {
+            [
+                &guard.flags[..],
+                own,
+                &[format!("--web.external-url={url}")],
+            ]
+            .concat()
+        };
 
         std::fs::write(folder.path().join("token"), router.token())?;
         let changes = [
             ("127.0.0.1:19193", &*format!("127.0.0.1:{}", router.port)),
-            ("/etc/alertmanager/gjallarhorn-token", &format!("{at}/token")),
+            (
+                "/etc/alertmanager/gjallarhorn-token",
+                &format!("{at}/token"),
+            ),
             ("group_wait: 10s", "group_wait: 0s"),
             ("group_interval: 1m", "group_interval: 1s"),
             ("repeat_interval: 1m", "repeat_interval: 1s"),
             ("localhost:25", &format!("127.0.0.1:{}", free_port()?)),
         ];
-        let text = changed(&read(&checkout().join("deploy/alertmanager/alertmanager.yml"))?, &changes)?;
-        let own = [format!("--storage.path={at}/alertmanager"), "--cluster.listen-address=".into()];
-        let alertmanager = Server::start("alertmanager", version, &folder, second, text, &flags(&alertmanager, &own))?;
+        let text = changed(
+            &read(&checkout().join("deploy/alertmanager/alertmanager.yml"))?,
+            &changes,
+        )?;
+        let own = [
+            format!("--storage.path={at}/alertmanager"),
+            "--cluster.listen-address=".into(),
+        ];
+        let alertmanager = Server::start(
+            "alertmanager",
+            version,
+            &folder,
+            second,
+            text,
+            &flags(&alertmanager, &own),
+        )?;
 
         let text = format!(
             "global: {{scrape_interval: 5s, evaluation_interval: 5s, external_labels: {{site: home}}}}
@@ -152,8 +205,22 @@ scrape_configs:
             "--rules.alert.resend-delay=1s".into(),
             "--web.enable-lifecycle".into(),
         ];
-        let prometheus = Server::start("prometheus", version, &folder, first, text, &flags(&prometheus, &own))?;
-        let stack = Stack { router, alertmanager, prometheus, folder, exporter, _machine: machine };
+        let prometheus = Server::start(
+            "prometheus",
+            version,
+            &folder,
+            first,
+            text,
+            &flags(&prometheus, &own),
+        )?;
+        let stack = Stack {
+            router,
+            alertmanager,
+            prometheus,
+            folder,
+            exporter,
+            _machine: machine,
+        };
         stack.until_told(0, &[PROVEN, "prometheus: scrapes the exporters"])?;
         Ok(stack)
     }
@@ -170,7 +237,9 @@ scrape_configs:
     pub(super) fn until_told(&self, code: i32, parts: &[&str]) -> Result<String> {
         let mut last = String::new();
         let told = until("the findings", 2 * DEFAULT_TIMEOUT, || {
-            let (found, output) = self.check().unwrap_or_else(|error| (None, format!("{error:#}")));
+            let (found, output) = self
+                .check()
+                .unwrap_or_else(|error| (None, format!("{error:#}")));
             last = output;
             (found == Some(code) && parts.iter().all(|part| last.contains(part))).then_some(())
         });
@@ -178,11 +247,15 @@ scrape_configs:
         Ok(last)
     }
 
-    /// The very next `check` must end with `code`, print all of `parts`, and claim no proof. Returns its output.
+    /// The very next `check` must end with `code`, print all of `parts`, and claim no proof.
+    /// Returns its output.
     pub(super) fn tells(&self, code: i32, parts: &[&str]) -> Result<String> {
         let (found, output) = self.check()?;
         let is_told = found == Some(code) && parts.iter().all(|part| output.contains(part));
-        ensure!(is_told && !output.contains(PROVEN), "{code} and {parts:?}, but {found:?} and\n{output}");
+        ensure!(
+            is_told && !output.contains(PROVEN),
+            "{code} and {parts:?}, but {found:?} and\n{output}"
+        );
         Ok(output)
     }
 }

@@ -1,14 +1,16 @@
-//! Faults come and go, people hold messages back, data is missing, and every program and target fails. Whatever happens:
+//! Faults come and go, people hold messages back, data is missing, and every program and target
+//! fails. Whatever happens:
 //!
 //! - each critical fault that nobody has muted rings on some target in bounded time;
-//! - no message has a ✅ for a fault that the router has heard of and that still stands, unless a silence hides it.
+//! - no message has a ✅ for a fault that the router has heard of and that still stands, unless a
+//!   silence hides it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    Alert, DecisionKind, DeliveryId, Draft, Event, GroupId, Importance, InhibitRule, Matcher, Next, Notification,
-    Outcome, Policy, QuietHours, Suppression, Timestamp,
+    Alert, DecisionKind, DeliveryId, Draft, Event, GroupId, Importance, InhibitRule, Matcher, Next,
+    Notification, Outcome, Policy, QuietHours, Suppression, Timestamp,
 };
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -19,7 +21,8 @@ use crate::fallback::mail_after_discord;
 use crate::support::{START, cases, discord, mail, policy};
 
 const TICK: Duration = Duration::from_secs(15);
-/// The bound while all targets work. A flapping alert waits for 15 minutes, and an unknown cause of it for as long.
+/// The bound while all targets work. A flapping alert waits for 15 minutes, and an unknown cause of
+/// it for as long.
 const SOON: Duration = Duration::from_secs(30 * 60);
 /// The bound once a target has failed: it may be stopped for an hour.
 const AFTER_FAILURES: Duration = Duration::from_secs(100 * 60);
@@ -60,8 +63,13 @@ enum Answer {
 fn steps() -> impl Strategy<Value = Step> {
     let thing = || 0..THINGS.len();
     let minutes = || prop::sample::select(vec![1, 1, 2, 3, 5, 8, 20, 45, 130]);
-    let answers =
-        prop::sample::select(vec![Answer::Takes, Answer::Takes, Answer::Later, Answer::Refuses, Answer::Gone]);
+    let answers = prop::sample::select(vec![
+        Answer::Takes,
+        Answer::Takes,
+        Answer::Later,
+        Answer::Refuses,
+        Answer::Gone,
+    ]);
     prop_oneof![
         8 => thing().prop_map(Step::Flip),
         2 => thing().prop_map(Step::Dark),
@@ -94,7 +102,8 @@ struct House {
     heard: BTreeSet<String>,
     /// The group of each alert, by fingerprint.
     groups: BTreeMap<String, GroupId>,
-    /// The alerts that have rung since they last began for the router, or that a person has seen and acknowledged.
+    /// The alerts that have rung since they last began for the router, or that a person has seen
+    /// and acknowledged.
     rung: BTreeSet<String>,
     /// Whether the router lists [`EXPLAINED`] under its cause.
     is_explained: bool,
@@ -134,15 +143,27 @@ impl House {
     }
 
     fn note(&mut self, text: &str) {
-        self.story.push(format!("{:6} s {text}", self.now.since(START).as_secs()));
+        self.story
+            .push(format!("{:6} s {text}", self.now.since(START).as_secs()));
     }
 
     fn apply(&mut self, event: &Event) {
         for decision in self.journal.apply(self.now, event) {
             for key in decision.alerts.iter().filter(|_| decision.target.is_none()) {
-                self.note(&format!("{} {:?}: {}", key.fingerprint, decision.what, decision.reason));
-                self.groups.extend(decision.group.clone().map(|group| (key.fingerprint.clone(), group)));
-                if matches!(decision.what, DecisionKind::Fired | DecisionKind::Refired | DecisionKind::Resolved) {
+                self.note(&format!(
+                    "{} {:?}: {}",
+                    key.fingerprint, decision.what, decision.reason
+                ));
+                self.groups.extend(
+                    decision
+                        .group
+                        .clone()
+                        .map(|group| (key.fingerprint.clone(), group)),
+                );
+                if matches!(
+                    decision.what,
+                    DecisionKind::Fired | DecisionKind::Refired | DecisionKind::Resolved
+                ) {
                     self.rung.remove(&key.fingerprint);
                 }
                 if key.fingerprint == name(EXPLAINED) {
@@ -161,7 +182,9 @@ impl House {
         let now = self.now;
         let after = |minutes: u64| now.after(Duration::from_secs(minutes * 60));
         match step {
-            Step::Flip(thing) if self.truth.faults.remove(&thing).is_some() => drop(self.waiting.remove(&thing)),
+            Step::Flip(thing) if self.truth.faults.remove(&thing).is_some() => {
+                drop(self.waiting.remove(&thing))
+            }
             Step::Flip(thing) => {
                 self.faults += 1;
                 self.truth.faults.insert(thing, self.faults);
@@ -183,11 +206,18 @@ impl House {
                 self.journal.restart();
                 self.apply(&self.journal.engine.configured());
             }
-            Step::Silence(thing, minutes) => drop(self.alertmanager.silences.insert(name(thing), after(minutes))),
+            Step::Silence(thing, minutes) => drop(
+                self.alertmanager
+                    .silences
+                    .insert(name(thing), after(minutes)),
+            ),
             Step::Acknowledge(thing) => self.acknowledge(thing),
             Step::Maintenance(thing, minutes) => {
                 self.maintenance.insert(THINGS[thing].2, after(minutes));
-                self.apply(&Event::Maintenance { host: THINGS[thing].2.to_owned(), until: after(minutes) });
+                self.apply(&Event::Maintenance {
+                    host: THINGS[thing].2.to_owned(),
+                    until: after(minutes),
+                });
             }
             Step::Target(target, answer) => {
                 self.answers[target] = answer;
@@ -200,8 +230,12 @@ impl House {
     /// The person sees the alerts that fire in the group, and no later one.
     fn acknowledge(&mut self, thing: usize) {
         let mut groups = self.journal.engine.reported_groups("am").into_iter();
-        let Some(group) = groups.find(|group| Some(&group.id) == self.groups.get(&name(thing))) else { return };
-        self.rung.extend(group.alerts.into_iter().map(|key| key.fingerprint));
+        let Some(group) = groups.find(|group| Some(&group.id) == self.groups.get(&name(thing)))
+        else {
+            return;
+        };
+        self.rung
+            .extend(group.alerts.into_iter().map(|key| key.fingerprint));
         self.apply(&Event::Acknowledged { group: group.id });
     }
 
@@ -214,14 +248,26 @@ impl House {
             for webhook in self.alertmanager.flush(self.now) {
                 webhook.alerts.iter().for_each(|alert| self.hear(alert));
                 let (source, delivery) = ("am".to_owned(), DeliveryId::default());
-                self.apply(&Event::Received { source, delivery, webhook: Box::new(webhook) });
+                self.apply(&Event::Received {
+                    source,
+                    delivery,
+                    webhook: Box::new(webhook),
+                });
             }
             if self.compares && !self.alertmanager.is_down && self.now.secs() % 60 == 0 {
                 self.compare();
             }
-            if self.journal.engine.wake_at().is_some_and(|at| at <= self.now) {
+            if self
+                .journal
+                .engine
+                .wake_at()
+                .is_some_and(|at| at <= self.now)
+            {
                 self.apply(&Event::Clock);
-                assert!(self.journal.engine.wake_at().is_none_or(|at| at > self.now), "woken again at once");
+                assert!(
+                    self.journal.engine.wake_at().is_none_or(|at| at > self.now),
+                    "woken again at once"
+                );
             }
             (0..2).for_each(|target| self.deliver(target));
             self.check_rings();
@@ -230,28 +276,58 @@ impl House {
 
     /// The router's time to ring begins when it first hears of a fault.
     fn hear(&mut self, alert: &Alert) {
-        if alert.annotations.get("summary").is_some_and(|summary| self.heard.insert(summary.clone())) {
-            self.waiting.retain(|thing, _| name(*thing) != alert.fingerprint);
+        if alert
+            .annotations
+            .get("summary")
+            .is_some_and(|summary| self.heard.insert(summary.clone()))
+        {
+            self.waiting
+                .retain(|thing, _| name(*thing) != alert.fingerprint);
         }
     }
 
     /// What the router's comparison with the API does, but for alerts that were never sent.
     fn compare(&mut self) {
         let (now, source) = (self.now, "am".to_owned());
-        let (listed, missing): (Vec<_>, Vec<_>) = (self.journal.engine.reported_alerts("am").into_iter())
-            .partition(|alert| self.alertmanager.lists(&alert.key.fingerprint, now));
-        let missing = missing.into_iter().filter(|alert| !alert.is_lost && self.alertmanager.lists(WATCHDOG, now));
+        let (listed, missing): (Vec<_>, Vec<_>) =
+            (self.journal.engine.reported_alerts("am").into_iter())
+                .partition(|alert| self.alertmanager.lists(&alert.key.fingerprint, now));
+        let missing = missing
+            .into_iter()
+            .filter(|alert| !alert.is_lost && self.alertmanager.lists(WATCHDOG, now));
         let missing: Vec<_> = missing.map(|alert| alert.key).collect();
-        let before = std::mem::replace(&mut self.missed, missing.iter().map(|key| key.fingerprint.clone()).collect());
-        let gone = missing.into_iter().filter(|key| before.contains(&key.fingerprint)).collect();
-        self.apply(&Event::Gone { source: source.clone(), alerts: gone });
-        let back = listed.into_iter().filter(|alert| alert.is_lost).map(|alert| alert.key).collect();
-        self.apply(&Event::Listed { source, alerts: back });
+        let before = std::mem::replace(
+            &mut self.missed,
+            missing.iter().map(|key| key.fingerprint.clone()).collect(),
+        );
+        let gone = missing
+            .into_iter()
+            .filter(|key| before.contains(&key.fingerprint))
+            .collect();
+        self.apply(&Event::Gone {
+            source: source.clone(),
+            alerts: gone,
+        });
+        let back = listed
+            .into_iter()
+            .filter(|alert| alert.is_lost)
+            .map(|alert| alert.key)
+            .collect();
+        self.apply(&Event::Listed {
+            source,
+            alerts: back,
+        });
         for group in self.journal.engine.reported_groups("am") {
-            let silences = group.alerts.iter().map(|key| self.alertmanager.silenced_until(&key.fingerprint, now));
+            let silences = group
+                .alerts
+                .iter()
+                .map(|key| self.alertmanager.silenced_until(&key.fingerprint, now));
             let suppression = silences.min().flatten().map(Suppression::Silenced);
             if suppression != group.suppression {
-                self.apply(&Event::Suppressed { group: group.id, suppression });
+                self.apply(&Event::Suppressed {
+                    group: group.id,
+                    suppression,
+                });
             }
         }
     }
@@ -259,20 +335,35 @@ impl House {
     fn deliver(&mut self, target: usize) {
         let name = [discord(), mail()][target].clone();
         for _ in 0..100 {
-            let Next::Notification(notification) = self.journal.engine.next(&name, self.now) else { return };
-            self.apply(&Event::Started { notification: notification.clone() });
+            let Next::Notification(notification) = self.journal.engine.next(&name, self.now) else {
+                return;
+            };
+            self.apply(&Event::Started {
+                notification: notification.clone(),
+            });
             let (draft, reason) = (self.journal.engine.draft(&notification), "no".to_owned());
             if !notification.retried || self.answers[target] != Answer::Later {
-                self.note(&format!("{name} {:?} {:?}: {}", self.answers[target], notification.kind, draft.line()));
+                self.note(&format!(
+                    "{name} {:?} {:?}: {}",
+                    self.answers[target],
+                    notification.kind,
+                    draft.line()
+                ));
             }
             self.check_all_clear(&notification, &draft);
             let outcome = match self.answers[target] {
                 Answer::Takes => self.take(&notification, &draft),
-                Answer::Later => Outcome::Retry { after: None, reason },
+                Answer::Later => Outcome::Retry {
+                    after: None,
+                    reason,
+                },
                 Answer::Refuses => Outcome::Refused { reason },
                 Answer::Gone => Outcome::Gone { reason },
             };
-            self.apply(&Event::Answered { attempt: notification.attempt, outcome });
+            self.apply(&Event::Answered {
+                attempt: notification.attempt,
+                outcome,
+            });
         }
         unreachable!("messages without an end:\n{}", self.story.join("\n"));
     }
@@ -281,26 +372,53 @@ impl House {
         let push = draft.push();
         if notification.edits.is_none() && push.importance != Importance::Low {
             let text = format!("{}\n{}", push.title, push.text);
-            let open: Vec<&str> = text.lines().filter(|line| !line.starts_with(['✅', '⚪'])).collect();
-            self.rung.extend((0..THINGS.len()).map(name).filter(|name| open.iter().any(|line| line.contains(name))));
+            let open: Vec<&str> = text
+                .lines()
+                .filter(|line| !line.starts_with(['✅', '⚪']))
+                .collect();
+            self.rung.extend(
+                (0..THINGS.len())
+                    .map(name)
+                    .filter(|name| open.iter().any(|line| line.contains(name))),
+            );
         }
-        Outcome::Delivered { remote_id: notification.can.edit.then(|| notification.seed.clone()), link: None }
+        Outcome::Delivered {
+            remote_id: notification.can.edit.then(|| notification.seed.clone()),
+            link: None,
+        }
     }
 
     fn was_heard(&self, thing: usize, number: u32) -> bool {
-        self.heard.iter().any(|summary| summary.ends_with(&words(thing, number)))
+        self.heard
+            .iter()
+            .any(|summary| summary.ends_with(&words(thing, number)))
     }
 
     /// Only Alertmanager's API shows that another project's alert fires behind a silence.
     fn is_hidden(&self, thing: usize) -> bool {
-        thing == FOREIGN && !self.compares && self.alertmanager.silenced_until(&name(thing), self.now).is_some()
+        thing == FOREIGN
+            && !self.compares
+            && self
+                .alertmanager
+                .silenced_until(&name(thing), self.now)
+                .is_some()
     }
 
     fn check_all_clear(&self, notification: &Notification, draft: &Draft) {
         let text = draft.push().text;
-        for (thing, number) in self.truth.faults.iter().filter(|(thing, number)| self.was_heard(**thing, **number)) {
-            let is_about = notification.groups.iter().any(|about| self.groups.get(&name(*thing)) == Some(&about.group));
-            let in_list = text.lines().any(|line| line.starts_with('✅') && line.contains(&words(*thing, *number)));
+        for (thing, number) in self
+            .truth
+            .faults
+            .iter()
+            .filter(|(thing, number)| self.was_heard(**thing, **number))
+        {
+            let is_about = notification
+                .groups
+                .iter()
+                .any(|about| self.groups.get(&name(*thing)) == Some(&about.group));
+            let in_list = text
+                .lines()
+                .any(|line| line.starts_with('✅') && line.contains(&words(*thing, *number)));
             let is_false = in_list || (is_about && draft.line().starts_with('✅'));
             assert!(
                 !is_false || self.is_hidden(*thing),
@@ -312,18 +430,30 @@ impl House {
     }
 
     fn check_rings(&mut self) {
-        let works =
-            self.prometheus.started.is_some() && !self.alertmanager.is_down && self.answers.contains(&Answer::Takes);
+        let works = self.prometheus.started.is_some()
+            && !self.alertmanager.is_down
+            && self.answers.contains(&Answer::Takes);
         for (thing, number) in self.truth.faults.clone() {
             let (_, severity, host) = THINGS[thing];
-            let is_muted = self.alertmanager.silenced_until(&name(thing), self.now).is_some()
-                || self.maintenance.get(host).is_some_and(|until| *until > self.now);
+            let is_muted = self
+                .alertmanager
+                .silenced_until(&name(thing), self.now)
+                .is_some()
+                || self
+                    .maintenance
+                    .get(host)
+                    .is_some_and(|until| *until > self.now);
             let is_explained = thing == EXPLAINED
                 && self.is_explained
                 && self.truth.faults.contains_key(&0)
                 && self.rung.contains(&name(0));
             let is_told = self.rung.contains(&name(thing)) || is_explained;
-            if severity != "critical" || !works || self.truth.dark.contains(host) || is_muted || is_told {
+            if severity != "critical"
+                || !works
+                || self.truth.dark.contains(host)
+                || is_muted
+                || is_told
+            {
                 self.waiting.remove(&thing);
                 continue;
             }
@@ -332,17 +462,39 @@ impl House {
                 true if self.has_failed => AFTER_FAILURES,
                 true => SOON,
             };
-            let waited = self.now.since(*self.waiting.entry(thing).or_insert(self.now));
-            assert!(waited <= bound, "{} has not rung for {waited:?}:\n{}", name(thing), self.story.join("\n"));
+            let waited = self
+                .now
+                .since(*self.waiting.entry(thing).or_insert(self.now));
+            assert!(
+                waited <= bound,
+                "{} has not rung for {waited:?}:\n{}",
+                name(thing),
+                self.story.join("\n")
+            );
         }
     }
 }
 
 fn run(has_fallback: bool, compares: bool, steps: &[Step]) {
     let matchers = |thing| vec![Matcher::parse(&format!("alertname={}", name(thing))).unwrap()];
-    let rule = InhibitRule { source_matchers: matchers(0), target_matchers: matchers(EXPLAINED), equal: vec![] };
-    let targets = if has_fallback { mail_after_discord() } else { policy() };
-    let policy = Policy { inhibit_rules: vec![rule], quiet_hours: QuietHours { from: 0, until: 7 * 3600 }, ..targets };
+    let rule = InhibitRule {
+        source_matchers: matchers(0),
+        target_matchers: matchers(EXPLAINED),
+        equal: vec![],
+    };
+    let targets = if has_fallback {
+        mail_after_discord()
+    } else {
+        policy()
+    };
+    let policy = Policy {
+        inhibit_rules: vec![rule],
+        quiet_hours: QuietHours {
+            from: 0,
+            until: 7 * 3600,
+        },
+        ..targets
+    };
     let mut house = House::new(policy, compares);
     steps.iter().for_each(|step| house.step(*step));
     // The programs run again, and one target works. What is broken stays so.
@@ -372,7 +524,12 @@ proptest! {
 /// The target had to edit its message first, so its fallback saw no alert that waits.
 #[test]
 fn the_fallback_gets_an_alert_that_joined_during_a_maintenance() {
-    let mut steps = vec![Step::Flip(0), Step::Wait(2), Step::Target(0, Answer::Later), Step::Maintenance(0, 20)];
+    let mut steps = vec![
+        Step::Flip(0),
+        Step::Wait(2),
+        Step::Target(0, Answer::Later),
+        Step::Maintenance(0, 20),
+    ];
     steps.push(Step::Flip(1));
     run(true, false, &steps);
 }
@@ -380,54 +537,103 @@ fn the_fallback_gets_an_alert_that_joined_during_a_maintenance() {
 /// Nobody had got a message, so no reminder was ever due.
 #[test]
 fn a_critical_that_every_target_refused_is_tried_again() {
-    let mut steps = vec![Step::Target(0, Answer::Refuses), Step::Target(1, Answer::Refuses)];
+    let mut steps = vec![
+        Step::Target(0, Answer::Refuses),
+        Step::Target(1, Answer::Refuses),
+    ];
     steps.extend([Step::Flip(0), Step::Wait(10)]);
     run(false, false, &steps);
     run(true, false, &steps);
 }
 
-/// The group was in a digest and had no message to edit. The silent one in its place counted as the ring.
+/// The group was in a digest and had no message to edit. The silent one in its place counted as the
+/// ring.
 #[test]
 fn an_alert_that_joined_during_a_maintenance_rings_after_a_silent_message() {
-    let mut steps = vec![Step::Target(1, Answer::Later), Step::Maintenance(0, 5), Step::Flip(2), Step::Flip(1)];
+    let mut steps = vec![
+        Step::Target(1, Answer::Later),
+        Step::Maintenance(0, 5),
+        Step::Flip(2),
+        Step::Flip(1),
+    ];
     steps.extend([Step::Wait(20), Step::Maintenance(0, 20), Step::Flip(0)]);
     run(false, false, &steps);
 }
 
-/// Alertmanager showed the new start only with its next repeat, hours after the reboot, and the old firing was listed as over.
+/// Alertmanager showed the new start only with its next repeat, hours after the reboot, and the old
+/// firing was listed as over.
 #[test]
 fn another_projects_alert_outlasts_a_reboot() {
-    run(false, false, &[Step::Target(0, Answer::Later), Step::Flip(5), Step::Wait(8), Step::Reboot(0)]);
+    run(
+        false,
+        false,
+        &[
+            Step::Target(0, Answer::Later),
+            Step::Flip(5),
+            Step::Wait(8),
+            Step::Reboot(0),
+        ],
+    );
 }
 
 /// The edit was given up, and with it the ring that waited for the end of the maintenance.
 #[test]
 fn a_refused_edit_takes_no_ring_with_it() {
-    let steps =
-        [Step::Flip(0), Step::Wait(1), Step::Maintenance(0, 20), Step::Target(0, Answer::Refuses), Step::Flip(1)];
+    let steps = [
+        Step::Flip(0),
+        Step::Wait(1),
+        Step::Maintenance(0, 20),
+        Step::Target(0, Answer::Refuses),
+        Step::Flip(1),
+    ];
     run(true, false, &steps);
 }
 
-/// Alertmanager stopped soon after a reboot, so nothing showed that the alert was not merely pending.
+/// Alertmanager stopped soon after a reboot, so nothing showed that the alert was not merely
+/// pending.
 #[test]
 fn time_alone_does_not_show_that_prometheus_has_run_long_enough() {
     run(
         false,
         true,
-        &[Step::Flip(5), Step::Wait(8), Step::Reboot(4), Step::Wait(2), Step::Alertmanager, Step::Wait(45)],
+        &[
+            Step::Flip(5),
+            Step::Wait(8),
+            Step::Reboot(4),
+            Step::Wait(2),
+            Step::Alertmanager,
+            Step::Wait(45),
+        ],
     );
 }
 
 /// Prometheus comes back, and the alert fires again behind a silence. No webhook says so.
 #[test]
 fn the_api_shows_an_alert_that_fires_again_behind_a_silence() {
-    run(false, true, &[Step::Flip(5), Step::Wait(8), Step::Prometheus, Step::Wait(5), Step::Silence(5, 20)]);
+    run(
+        false,
+        true,
+        &[
+            Step::Flip(5),
+            Step::Wait(8),
+            Step::Prometheus,
+            Step::Wait(5),
+            Step::Silence(5, 20),
+        ],
+    );
 }
 
-/// Alertmanager came back before it counted as silent, and had the Watchdog alert before it had the other alert.
+/// Alertmanager came back before it counted as silent, and had the Watchdog alert before it had the
+/// other alert.
 #[test]
 fn the_first_watchdog_alert_after_a_gap_does_not_show_that_an_alert_is_over() {
-    let mut steps = vec![Step::Flip(5), Step::Wait(6), Step::Alertmanager, Step::Wait(5), Step::Reboot(1)];
+    let mut steps = vec![
+        Step::Flip(5),
+        Step::Wait(6),
+        Step::Alertmanager,
+        Step::Wait(5),
+        Step::Reboot(1),
+    ];
     steps.extend([Step::Wait(2), Step::Alertmanager, Step::Wait(20)]);
     run(false, true, &steps);
 }

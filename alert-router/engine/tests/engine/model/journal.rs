@@ -11,7 +11,12 @@ pub(super) struct Journal {
 
 impl Journal {
     pub(super) fn new(policy: Policy) -> Self {
-        Self { engine: Engine::new(policy.clone()), policy, events: Vec::new(), checkpoint: None }
+        Self {
+            engine: Engine::new(policy.clone()),
+            policy,
+            events: Vec::new(),
+            checkpoint: None,
+        }
     }
 
     pub(super) fn apply(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
@@ -33,7 +38,11 @@ impl Journal {
         for (at, event) in &self.events[from..] {
             engine.apply(*at, event);
         }
-        assert_eq!(text(&engine.checkpoint()), text(&before), "a restart forgets nothing");
+        assert_eq!(
+            text(&engine.checkpoint()),
+            text(&before),
+            "a restart forgets nothing"
+        );
         self.engine = engine;
     }
 
@@ -50,20 +59,34 @@ impl Journal {
     pub(super) fn firing_criticals(&self) -> Vec<String> {
         let state: serde_json::Value = serde_json::from_slice(&self.engine.checkpoint()).unwrap();
         let groups = state["state"]["groups"].as_object().unwrap().values();
-        let alerts = groups.filter(|group| group["open"] == true).flat_map(|group| group["alerts"].as_array().unwrap());
-        let firing = alerts.filter(|alert| alert["firing"] == true && alert["severity"] == "Critical");
-        let summary = firing.map(|alert| alert["annotations"]["summary"].as_str().unwrap_or_default());
-        summary.filter_map(|summary| summary.split_once("thing ")?.1.split(' ').next()).map(str::to_owned).collect()
+        let alerts = groups
+            .filter(|group| group["open"] == true)
+            .flat_map(|group| group["alerts"].as_array().unwrap());
+        let firing =
+            alerts.filter(|alert| alert["firing"] == true && alert["severity"] == "Critical");
+        let summary =
+            firing.map(|alert| alert["annotations"]["summary"].as_str().unwrap_or_default());
+        summary
+            .filter_map(|summary| summary.split_once("thing ")?.1.split(' ').next())
+            .map(str::to_owned)
+            .collect()
     }
 
-    /// The group and name of each warning and critical alert of the sender that fires, and that no other explains.
+    /// The group and name of each warning and critical alert of the sender that fires, and that no
+    /// other explains.
     pub(super) fn firing_things(&self) -> Vec<(GroupId, String)> {
         let state: serde_json::Value = serde_json::from_slice(&self.engine.checkpoint()).unwrap();
         let mut things = Vec::new();
         for (id, group) in state["state"]["groups"].as_object().unwrap() {
-            for alert in group["alerts"].as_array().unwrap().iter().filter(|_| group["open"] == true) {
-                let counts =
-                    alert["firing"] == true && alert["severity"] != "Info" && alert["inhibition"]["By"].is_null();
+            for alert in group["alerts"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .filter(|_| group["open"] == true)
+            {
+                let counts = alert["firing"] == true
+                    && alert["severity"] != "Info"
+                    && alert["inhibition"]["By"].is_null();
                 if let Some(name) = alert["labels"]["pool"].as_str().filter(|_| counts) {
                     things.push((GroupId(id.clone()), name.to_owned()));
                 }
@@ -76,7 +99,10 @@ impl Journal {
         let state: serde_json::Value = serde_json::from_slice(&self.engine.checkpoint()).unwrap();
         let groups = state["state"]["groups"].as_object().unwrap();
         // The router's own notices (full, a target stopped, …) have places of their own.
-        let foreign = groups.values().filter(|group| group["source"] != "alert router").count();
+        let foreign = groups
+            .values()
+            .filter(|group| group["source"] != "alert router")
+            .count();
         assert!(foreign <= self.policy.bounds.groups, "{foreign} groups");
         for group in groups.values() {
             assert!(group["alerts"].as_array().unwrap().len() <= self.policy.bounds.alerts);

@@ -13,9 +13,11 @@ pub(super) struct Peer {
     unknown_arrivals: u32,
     /// Living messages by id: the group, the line they show, and everything in them.
     cards: BTreeMap<String, (GroupId, String, String)>,
-    /// Everything in messages that are not edited: digests, and deleted messages. Somebody has read those.
+    /// Everything in messages that are not edited: digests, and deleted messages. Somebody has read
+    /// those.
     unedited: String,
-    /// The last main message or edit about each group that fires, and the alerts that it lists as explained.
+    /// The last main message or edit about each group that fires, and the alerts that it lists as
+    /// explained.
     lists: BTreeMap<GroupId, (Notification, Option<String>)>,
     ids: u64,
 }
@@ -44,21 +46,33 @@ impl Peer {
             if line.starts_with('✅') {
                 self.lists.remove(&group);
             } else {
-                self.lists.insert(group, (notification.clone(), list(notification, draft)));
+                self.lists
+                    .insert(group, (notification.clone(), list(notification, draft)));
             }
         }
         if let Some(id) = &notification.edits {
             let text = whole_text(notification, draft);
-            self.cards.entry(id.clone()).and_modify(|message| (message.1, message.2) = (line, text));
-            return Outcome::Delivered { remote_id: Some(id.clone()), link: None };
+            self.cards
+                .entry(id.clone())
+                .and_modify(|message| (message.1, message.2) = (line, text));
+            return Outcome::Delivered {
+                remote_id: Some(id.clone()),
+                link: None,
+            };
         }
         self.ids += 1;
         let id = format!("m{}", self.ids);
         if notification.main_message {
             let text = whole_text(notification, draft);
-            self.cards.insert(id.clone(), (notification.groups[0].group.clone(), line, text));
+            self.cards.insert(
+                id.clone(),
+                (notification.groups[0].group.clone(), line, text),
+            );
         }
-        Outcome::Delivered { remote_id: Some(id), link: None }
+        Outcome::Delivered {
+            remote_id: Some(id),
+            link: None,
+        }
     }
 
     /// A try whose end the sender does not learn.
@@ -83,24 +97,40 @@ impl Peer {
 
     /// What a person has read, without the living messages that say that all is over.
     pub(super) fn firing_text(&self) -> String {
-        let firing = self.cards.values().filter(|(_, line, _)| !line.starts_with('✅'));
-        firing.map(|(_, _, text)| text.as_str()).chain([self.unedited.as_str()]).collect::<Vec<_>>().join("\n")
+        let firing = self
+            .cards
+            .values()
+            .filter(|(_, line, _)| !line.starts_with('✅'));
+        firing
+            .map(|(_, _, text)| text.as_str())
+            .chain([self.unedited.as_str()])
+            .collect::<Vec<_>>()
+            .join("\n")
     }
 
     fn arrive(&mut self, notification: &Notification, draft: &Draft) {
         let text = whole_text(notification, draft);
         for key in notification.groups.iter().flat_map(|about| &about.alerts) {
             let words = key.fingerprint.rsplit('-').next().unwrap_or_default();
-            let words =
-                if key.fingerprint.starts_with("Thing") { format!("{words}s{}", key.starts_at.0) } else { continue };
-            assert!(text.contains(&words), "{words} is claimed as told, but not in: {text}\n{notification:?}");
+            let words = if key.fingerprint.starts_with("Thing") {
+                format!("{words}s{}", key.starts_at.0)
+            } else {
+                continue;
+            };
+            assert!(
+                text.contains(&words),
+                "{words} is claimed as told, but not in: {text}\n{notification:?}"
+            );
         }
         if matches!(notification.kind, Kind::Digest(_)) {
             self.unedited.push_str(&text);
         }
         if notification.edits.is_none() {
             if self.doubtful.contains(&notification.seed) {
-                assert!(notification.possibly_repeated, "a repeat that does not say so: {notification:?}");
+                assert!(
+                    notification.possibly_repeated,
+                    "a repeat that does not say so: {notification:?}"
+                );
             }
             *self.arrived.entry(notification.seed.clone()).or_default() += 1;
         }
@@ -111,32 +141,51 @@ impl Peer {
         for (group, (notification, shown)) in &self.lists {
             let given_up = dead.contains(&(self.name.clone(), group.clone()));
             let current = list(notification, &engine.draft(notification));
-            assert!(*shown == current || given_up, "{group} lists {shown:?}, not {current:?}");
+            assert!(
+                *shown == current || given_up,
+                "{group} lists {shown:?}, not {current:?}"
+            );
         }
     }
 
     pub(super) fn check_end(&self, dead: &BTreeSet<(TargetName, GroupId)>) {
         let repeats: u32 = self.arrived.values().map(|times| times - 1).sum();
-        assert!(repeats <= self.unknown_arrivals, "{repeats} repeats, {} unknown", self.unknown_arrivals);
+        assert!(
+            repeats <= self.unknown_arrivals,
+            "{repeats} repeats, {} unknown",
+            self.unknown_arrivals
+        );
         for (id, (group, line, _)) in &self.cards {
             let given_up = dead.contains(&(self.name.clone(), group.clone()));
-            assert!(line.starts_with('✅') || given_up, "{id} of {} still shows: {line}", self.name);
+            assert!(
+                line.starts_with('✅') || given_up,
+                "{id} of {} still shows: {line}",
+                self.name
+            );
         }
     }
 }
 
 /// The line that a message shows; a mail cannot be edited, so it is not looked at again.
 fn line(notification: &Notification, draft: &Draft) -> String {
-    let text = if notification.can.edit { draft.discord().content } else { "✅".to_owned() };
+    let text = if notification.can.edit {
+        draft.discord().content
+    } else {
+        "✅".to_owned()
+    };
     text.lines().next().unwrap_or_default().to_owned()
 }
 
 /// The sentence about the alerts that those of a message explain.
 fn list(notification: &Notification, draft: &Draft) -> Option<String> {
-    whole_text(notification, draft).lines().find(|line| line.contains("Also: ")).map(str::to_owned)
+    whole_text(notification, draft)
+        .lines()
+        .find(|line| line.contains("Also: "))
+        .map(str::to_owned)
 }
 
-/// The texts that must each name a new thing: the first line, and the subject of a mail. A digest names things in its list.
+/// The texts that must each name a new thing: the first line, and the subject of a mail. A digest
+/// names things in its list.
 pub(super) fn first_sight(notification: &Notification, draft: &Draft) -> Vec<String> {
     match notification.kind {
         Kind::Digest(_) => vec![whole_text(notification, draft)],
@@ -151,7 +200,13 @@ fn whole_text(notification: &Notification, draft: &Draft) -> String {
         return draft.mail().text;
     }
     let message = draft.discord();
-    let main_message = message.embed.map(|embed| format!("{}\n{}", embed.title, embed.description));
+    let main_message = message
+        .embed
+        .map(|embed| format!("{}\n{}", embed.title, embed.description));
     let file = message.attachment.map(|file| file.text);
-    [Some(message.content), main_message, file].into_iter().flatten().collect::<Vec<_>>().join("\n")
+    [Some(message.content), main_message, file]
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join("\n")
 }

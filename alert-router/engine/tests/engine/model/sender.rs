@@ -20,8 +20,8 @@ pub(super) struct Sender {
 }
 
 impl Sender {
-    /// Flips the alerts whose bits are set, and speaks of the group: of what fires, but for what is left out, and of
-    /// what has just ended.
+    /// Flips the alerts whose bits are set, and speaks of the group: of what fires, but for what is
+    /// left out, and of what has just ended.
     pub(super) fn flip(
         &mut self,
         group: usize,
@@ -40,11 +40,18 @@ impl Sender {
                     None => self.fire(place, same_start, now),
                 }
             }
-            if let Some(start) = self.firing.get(&place).filter(|_| left_out >> (number + ALERTS) & 1 == 0) {
+            if let Some(start) = self
+                .firing
+                .get(&place)
+                .filter(|_| left_out >> (number + ALERTS) & 1 == 0)
+            {
                 alerts.push(said(place, *start));
             }
         }
-        self.send(Webhook { truncated_alerts: truncated, ..hook(&group.to_string(), &ended(alerts, now)) })
+        self.send(Webhook {
+            truncated_alerts: truncated,
+            ..hook(&group.to_string(), &ended(alerts, now))
+        })
     }
 
     fn fire(&mut self, place: (usize, usize), same_start: bool, now: Timestamp) {
@@ -58,17 +65,24 @@ impl Sender {
 
     /// Something sent before.
     pub(super) fn earlier(&self, back: usize) -> Option<Webhook> {
-        self.sent.len().checked_sub(back).map(|at| self.sent[at].clone())
+        self.sent
+            .len()
+            .checked_sub(back)
+            .map(|at| self.sent[at].clone())
     }
 
     /// The end of everything ever said.
     pub(super) fn all_over(&mut self, now: Timestamp) -> Vec<Webhook> {
         let ends = |group: usize| {
             let said_of = self.said.iter().filter(move |((of, _), _)| *of == group);
-            let alerts = said_of.flat_map(|(place, starts)| starts.iter().map(|start| over(&said(*place, *start))));
+            let alerts = said_of
+                .flat_map(|(place, starts)| starts.iter().map(|start| over(&said(*place, *start))));
             hook(&group.to_string(), &ended(alerts.collect(), now))
         };
-        (0..GROUPS).map(ends).filter(|webhook| !webhook.alerts.is_empty()).collect()
+        (0..GROUPS)
+            .map(ends)
+            .filter(|webhook| !webhook.alerts.is_empty())
+            .collect()
     }
 
     fn send(&mut self, webhook: Webhook) -> Webhook {
@@ -79,7 +93,12 @@ impl Sender {
 
 /// The words of one firing: no other firing has them.
 fn said((group, number): (usize, usize), start: Timestamp) -> Alert {
-    let mut said = alert("Thing", SEVERITIES[number], &format!("g{group}a{number}"), 0);
+    let mut said = alert(
+        "Thing",
+        SEVERITIES[number],
+        &format!("g{group}a{number}"),
+        0,
+    );
     let words = format!("odin: thing g{group}a{number}s{} is broken, badly", start.0);
     said.annotations.insert("summary".to_owned(), words);
     said.starts_at = start;
@@ -87,7 +106,10 @@ fn said((group, number): (usize, usize), start: Timestamp) -> Alert {
 }
 
 fn ended(mut alerts: Vec<Alert>, now: Timestamp) -> Vec<Alert> {
-    for alert in alerts.iter_mut().filter(|alert| alert.status == Status::Resolved) {
+    for alert in alerts
+        .iter_mut()
+        .filter(|alert| alert.status == Status::Resolved)
+    {
         alert.ends_at = Some(now);
     }
     alerts

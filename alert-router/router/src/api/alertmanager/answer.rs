@@ -56,7 +56,9 @@ pub struct Silence {
 
 impl Alert {
     pub(crate) fn is_watchdog(&self) -> bool {
-        self.labels.get("alertname").is_some_and(|name| name == "Watchdog")
+        self.labels
+            .get("alertname")
+            .is_some_and(|name| name == "Watchdog")
     }
 
     pub(crate) fn is_critical(&self) -> bool {
@@ -68,16 +70,22 @@ impl Alert {
         self.status.state == "active" && self.status.muted_by.as_ref().is_none_or(Vec::is_empty)
     }
 
-    /// Whether a person should hear of it. The Watchdog alert must arrive as a webhook, or nobody would notice that webhooks do not.
+    /// Whether a person should hear of it. The Watchdog alert must arrive as a webhook, or nobody
+    /// would notice that webhooks do not.
     pub(crate) fn is_sent(&self) -> bool {
         self.is_active()
             && !self.is_watchdog()
-            && self.labels.get("alertname").is_none_or(|name| name != "InfoInhibitor")
+            && self
+                .labels
+                .get("alertname")
+                .is_none_or(|name| name != "InfoInhibitor")
     }
 
     /// Whether its annotations were made with data.
     pub(crate) fn sees_fault(&self) -> bool {
-        self.annotations["evidence"].as_str().is_none_or(|evidence| evidence.trim_start().starts_with("fault "))
+        self.annotations["evidence"]
+            .as_str()
+            .is_none_or(|evidence| evidence.trim_start().starts_with("fault "))
     }
 
     pub(crate) fn start(&self) -> Option<Timestamp> {
@@ -87,10 +95,15 @@ impl Alert {
 
     /// The alert as the engine knows it, with no annotation but its evidence.
     pub(crate) fn firing(&self) -> gjallarhorn_engine::Alert {
-        let evidence = self.annotations["evidence"].as_str().filter(|text| text.len() <= MAX_EVIDENCE);
+        let evidence = self.annotations["evidence"]
+            .as_str()
+            .filter(|text| text.len() <= MAX_EVIDENCE);
         gjallarhorn_engine::Alert {
             labels: self.labels.clone(),
-            annotations: evidence.map(|text| ("evidence".to_owned(), text.to_owned())).into_iter().collect(),
+            annotations: evidence
+                .map(|text| ("evidence".to_owned(), text.to_owned()))
+                .into_iter()
+                .collect(),
             starts_at: self.start().unwrap_or_default(),
             fingerprint: self.fingerprint.clone(),
             ..Default::default()
@@ -101,14 +114,20 @@ impl Alert {
     pub(super) fn with_runbook(&self) -> gjallarhorn_engine::Alert {
         let mut alert = self.firing();
         let url = self.annotations["runbook_url"].as_str();
-        alert.annotations.extend(url.map(|url| ("runbook_url".to_owned(), url.to_owned())));
+        alert
+            .annotations
+            .extend(url.map(|url| ("runbook_url".to_owned(), url.to_owned())));
         alert
     }
 
     /// Why Alertmanager does not send it. Of several silences the last one counts.
     pub(crate) fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
         let is_own = |silence: &&Silence| self.status.silenced_by.contains(&silence.id);
-        let end = silences.iter().filter(is_own).map(|silence| Timestamp(silence.ends_at.as_millisecond())).max();
+        let end = silences
+            .iter()
+            .filter(is_own)
+            .map(|silence| Timestamp(silence.ends_at.as_millisecond()))
+            .max();
         (!self.is_active()).then(|| end.map_or(Suppression::Inhibited, Suppression::Silenced))
     }
 }
@@ -120,7 +139,8 @@ pub struct Answer {
     pub groups: Vec<Group>,
     /// Its silences. They are only needed, and there, if an alert is silenced.
     pub silences: Vec<Silence>,
-    /// Its configurations, as YAML. They are only needed, and there, if it [`Answer::hides_muting`].
+    /// Its configurations, as YAML. They are only needed, and there, if it
+    /// [`Answer::hides_muting`].
     pub configurations: Vec<String>,
 }
 
@@ -135,20 +155,27 @@ impl Answer {
         self.alerts().any(|alert| alert.status.muted_by.is_none())
     }
 
-    /// Whether an alert that looks active may be muted. A route is indented, and the list of all intervals is not.
+    /// Whether an alert that looks active may be muted. A route is indented, and the list of all
+    /// intervals is not.
     pub(crate) fn may_mute_unseen(&self) -> bool {
         let is_of_route = |line: &str| {
             let key = line.trim_start_matches([' ', '-']);
             key.len() < line.len()
-                && ["mute_time_intervals:", "active_time_intervals:"].iter().any(|name| key.starts_with(name))
+                && ["mute_time_intervals:", "active_time_intervals:"]
+                    .iter()
+                    .any(|name| key.starts_with(name))
         };
-        self.configurations.iter().flat_map(|text| text.lines()).any(is_of_route)
+        self.configurations
+            .iter()
+            .flat_map(|text| text.lines())
+            .any(is_of_route)
     }
 
     /// Whether any alert is silenced.
     #[must_use]
     pub fn has_silenced(&self) -> bool {
-        self.alerts().any(|alert| !alert.status.silenced_by.is_empty())
+        self.alerts()
+            .any(|alert| !alert.status.silenced_by.is_empty())
     }
 }
 
@@ -166,7 +193,12 @@ impl Group {
             json!({"status": "firing", "fingerprint": alert.fingerprint, "labels": alert.labels, "annotations": alert.annotations,
                    "startsAt": alert.starts_at, "generatorURL": alert.generator_url})
         };
-        let alerts: Vec<Value> = self.alerts.iter().filter(|alert| alert.is_sent()).map(alert).collect();
+        let alerts: Vec<Value> = self
+            .alerts
+            .iter()
+            .filter(|alert| alert.is_sent())
+            .map(alert)
+            .collect();
         json!({"version": "4", "groupKey": format!("api:{}", self.labels), "status": "firing", "receiver": self.receiver.name,
                "groupLabels": self.labels, "alerts": alerts})
     }

@@ -60,22 +60,45 @@ impl Alertmanagers {
     /// # Errors
     /// A URL or the certificate is invalid.
     pub fn of(config: &Config, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
-        let one_is_enough = config.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness);
-        let all = Alertmanagers::with_access(&config.alertmanagers, &config.alertmanager_access, credentials)?;
-        Ok(all.map(|all| Alertmanagers { one_is_enough, ..all }))
+        let one_is_enough = config
+            .partner
+            .as_ref()
+            .is_some_and(|partner| partner.role != PartnerRole::Witness);
+        let all = Alertmanagers::with_access(
+            &config.alertmanagers,
+            &config.alertmanager_access,
+            credentials,
+        )?;
+        Ok(all.map(|all| Alertmanagers {
+            one_is_enough,
+            ..all
+        }))
     }
 
-    fn with_access(urls: &[String], access: &Access, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
-        let limits = Settings { body_limit: LIMIT_BYTES, ..Settings::default() };
-        let servers = urls.iter().map(|url| Api::new(url, access, credentials, limits.clone()));
+    fn with_access(
+        urls: &[String],
+        access: &Access,
+        credentials: &Credentials,
+    ) -> Result<Option<Alertmanagers>> {
+        let limits = Settings {
+            body_limit: LIMIT_BYTES,
+            ..Settings::default()
+        };
+        let servers = urls
+            .iter()
+            .map(|url| Api::new(url, access, credentials, limits.clone()));
         let servers: Vec<Api> = servers.collect::<Result<_, _>>().context("alertmanagers")?;
-        Ok((!servers.is_empty()).then_some(Alertmanagers { servers, one_is_enough: false }))
+        Ok((!servers.is_empty()).then_some(Alertmanagers {
+            servers,
+            one_is_enough: false,
+        }))
     }
 
     /// The alerts of all Alertmanagers.
     ///
     /// # Errors
-    /// One does not answer. Each may have alerts that the others lack. With a partner: none answers.
+    /// One does not answer. Each may have alerts that the others lack. With a partner: none
+    /// answers.
     pub async fn ask(&self) -> Result<Answer> {
         let (mut all, mut answering) = (Answer::default(), Vec::new());
         for (index, server) in self.servers.iter().enumerate() {
@@ -89,39 +112,64 @@ impl Alertmanagers {
         }
         if all.has_silenced() {
             for server in &answering {
-                all.silences.extend(get::<Vec<Silence>>(server, "/api/v2/silences").await?);
+                all.silences
+                    .extend(get::<Vec<Silence>>(server, "/api/v2/silences").await?);
             }
         }
         if all.hides_muting() {
             for server in &answering {
                 let status = get::<Value>(server, "/api/v2/status").await?;
-                all.configurations.extend(status["config"]["original"].as_str().map(str::to_owned));
+                all.configurations
+                    .extend(status["config"]["original"].as_str().map(str::to_owned));
             }
         }
         Ok(all)
     }
 
-    /// Those Alertmanagers that answer, and their alerts. Further requests to them do not wait for one that hangs.
+    /// Those Alertmanagers that answer, and their alerts. Further requests to them do not wait for
+    /// one that hangs.
     ///
     /// # Errors
     /// None does.
     pub(crate) async fn answering(&self) -> Result<(Alertmanagers, Answer)> {
         let (servers, groups) = self.list("/api/v2/alerts/groups").await?;
-        Ok((Alertmanagers { servers, ..*self }, Answer { groups, ..Answer::default() }))
+        Ok((
+            Alertmanagers { servers, ..*self },
+            Answer {
+                groups,
+                ..Answer::default()
+            },
+        ))
     }
 
-    /// Asks all for a list at once. Returns those that answer soon after the first one, in their order, and the items of their lists.
-    async fn list<T: DeserializeOwned + Send + 'static>(&self, path: &'static str) -> Result<(Vec<Api>, Vec<T>)> {
+    /// Asks all for a list at once. Returns those that answer soon after the first one, in their
+    /// order, and the items of their lists.
+    async fn list<T: DeserializeOwned + Send + 'static>(
+        &self,
+        path: &'static str,
+    ) -> Result<(Vec<Api>, Vec<T>)> {
         let mut asking = JoinSet::new();
         for (index, server) in self.servers.iter().cloned().enumerate() {
-            asking.spawn(async move { get::<Vec<T>>(&server, path).await.map(|items| (index, items)) });
+            asking.spawn(async move {
+                get::<Vec<T>>(&server, path)
+                    .await
+                    .map(|items| (index, items))
+            });
         }
-        let (mut lists, mut failure, mut wait) = (BTreeMap::new(), anyhow!("there is no Alertmanager"), Duration::MAX);
+        let (mut lists, mut failure, mut wait) = (
+            BTreeMap::new(),
+            anyhow!("there is no Alertmanager"),
+            Duration::MAX,
+        );
         while let Ok(Some(asked)) = timeout(wait, asking.join_next()).await {
             match asked? {
                 Ok((index, items)) => {
                     lists.insert(index, items);
-                    wait = if self.one_is_enough { WAIT_FOR_COPY } else { WAIT_FOR_OTHER };
+                    wait = if self.one_is_enough {
+                        WAIT_FOR_COPY
+                    } else {
+                        WAIT_FOR_OTHER
+                    };
                 }
                 Err(error) => failure = error,
             }
@@ -129,7 +177,13 @@ impl Alertmanagers {
         if lists.is_empty() {
             return Err(failure);
         }
-        Ok((lists.keys().map(|index| self.servers[*index].clone()).collect(), lists.into_values().flatten().collect()))
+        Ok((
+            lists
+                .keys()
+                .map(|index| self.servers[*index].clone())
+                .collect(),
+            lists.into_values().flatten().collect(),
+        ))
     }
 
     /// The Watchdog alerts of those Alertmanagers that answer, also silenced ones.
@@ -142,31 +196,51 @@ impl Alertmanagers {
         while let Some(asked) = asking.join_next().await {
             is_dead &= matches!(asked, Ok(Asked::Dead));
             if let Ok(Asked::Answered(alerts)) = asked {
-                all.get_or_insert_default()
-                    .extend(alerts.iter().filter(|one| one.is_watchdog()).map(Alert::with_runbook));
+                all.get_or_insert_default().extend(
+                    alerts
+                        .iter()
+                        .filter(|one| one.is_watchdog())
+                        .map(Alert::with_runbook),
+                );
             }
         }
-        all.map_or(if is_dead { Asked::Dead } else { Asked::Refused }, Asked::Answered)
+        all.map_or(
+            if is_dead { Asked::Dead } else { Asked::Refused },
+            Asked::Answered,
+        )
     }
 
-    /// The ids and ends of the silences that [`Alertmanagers::silence`] has made for these alerts, and that still hold.
+    /// The ids and ends of the silences that [`Alertmanagers::silence`] has made for these alerts,
+    /// and that still hold.
     ///
     /// # Errors
     /// No Alertmanager answers.
-    pub(crate) async fn own_silences(&self, alerts: &[Labels]) -> Result<BTreeMap<String, Timestamp>> {
+    pub(crate) async fn own_silences(
+        &self,
+        alerts: &[Labels],
+    ) -> Result<BTreeMap<String, Timestamp>> {
         let alerts: Vec<Identity> = alerts.iter().map(Identity::of).collect();
-        let own = self.silences().await?.into_iter().filter(|silence| silence.is_own(&alerts));
-        Ok(own.map(|silence| (silence.id.clone(), silence.end())).collect())
+        let own = self
+            .silences()
+            .await?
+            .into_iter()
+            .filter(|silence| silence.is_own(&alerts));
+        Ok(own
+            .map(|silence| (silence.id.clone(), silence.end()))
+            .collect())
     }
 
-    /// A silence of an earlier release has the labels of the exporter's pod. Adds one with the same end that outlasts the pod.
+    /// A silence of an earlier release has the labels of the exporter's pod. Adds one with the same
+    /// end that outlasts the pod.
     ///
     /// # Errors
     /// No Alertmanager answers, or none accepts a silence.
     pub(crate) async fn widen_old_silences(&self) -> Result<()> {
         let all = self.silences().await?;
-        let old: BTreeMap<Labels, Timestamp> =
-            all.iter().filter_map(|one| Some((one.to_widen(&all)?, one.end()))).collect();
+        let old: BTreeMap<Labels, Timestamp> = all
+            .iter()
+            .filter_map(|one| Some((one.to_widen(&all)?, one.end())))
+            .collect();
         for (labels, until) in old {
             let id = self.silence(&labels, until).await?;
             tracing::info!(id, "added a silence that outlasts the pod of an exporter");
@@ -179,25 +253,33 @@ impl Alertmanagers {
         Ok(self.list("/api/v2/silences").await?.1)
     }
 
-    /// Ends a silence at each Alertmanager, so that none sends the old state back to the person before it hears from the others.
+    /// Ends a silence at each Alertmanager, so that none sends the old state back to the person
+    /// before it hears from the others.
     ///
     /// # Errors
     /// None ends it.
     pub(crate) async fn expire(&self, id: &str) -> Result<()> {
         let mut result = Err(anyhow!("there is no Alertmanager"));
         for server in &self.servers {
-            let ended = server.delete(&format!("/api/v2/silence/{id}")).await.map_err(Into::into).and_then(accepted);
+            let ended = server
+                .delete(&format!("/api/v2/silence/{id}"))
+                .await
+                .map_err(Into::into)
+                .and_then(accepted);
             result = result.or(ended.map(drop));
         }
         result
     }
 
-    /// Silences all alerts that have these labels until then, whichever pod reports them, and returns the id of the silence. One
-    /// Alertmanager is enough, because it tells the others.
+    /// Silences all alerts that have these labels until then, whichever pod reports them, and
+    /// returns the id of the silence. One Alertmanager is enough, because it tells the others.
     ///
     /// # Errors
     /// None accepts the silence.
-    #[expect(clippy::disallowed_methods, reason = "Alertmanager compares the time with its own clock")]
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "Alertmanager compares the time with its own clock"
+    )]
     pub async fn silence(&self, labels: &Labels, until: Timestamp) -> Result<String> {
         let identity = Identity::of(labels);
         let matcher = |(name, operator, value)| json!({"name": name, "value": value, "isRegex": operator == "=~", "isEqual": true});
@@ -210,7 +292,12 @@ impl Alertmanagers {
         });
         let mut failure = None;
         for server in &self.servers {
-            match server.post("/api/v2/silences", silence.to_string()).await.map_err(Into::into).and_then(accepted) {
+            match server
+                .post("/api/v2/silences", silence.to_string())
+                .await
+                .map_err(Into::into)
+                .and_then(accepted)
+            {
                 Ok(response) => return Ok(serde_json::from_slice::<Created>(&response.body)?.id),
                 Err(error) => failure = Some(error),
             }
@@ -221,13 +308,16 @@ impl Alertmanagers {
 
 async fn get<T: DeserializeOwned>(server: &Api, path: &str) -> Result<T> {
     let response = accepted(server.get(path).await?)?;
-    serde_json::from_slice(&response.body).with_context(|| format!("read the answer of {}{path}", server.url()))
+    serde_json::from_slice(&response.body)
+        .with_context(|| format!("read the answer of {}{path}", server.url()))
 }
 
 fn accepted(response: Response) -> Result<Response> {
     match response.status {
         200 => Ok(response),
-        status @ (401 | 403) => bail!("Alertmanager answered with status {status}; see `alertmanager_access`"),
+        status @ (401 | 403) => {
+            bail!("Alertmanager answered with status {status}; see `alertmanager_access`")
+        }
         status => bail!("Alertmanager answered with status {status}"),
     }
 }

@@ -1,4 +1,5 @@
-//! The silences that this router, or its partner, has made. Only Alertmanager keeps them, so they are known after a restart too.
+//! The silences that this router, or its partner, has made. Only Alertmanager keeps them, so they
+//! are known after a restart too.
 
 use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
@@ -8,7 +9,8 @@ pub(super) const AUTHOR: &str = "gjallarhorn-router";
 /// The comment of a silence for all labels of an alert.
 pub(super) const EXACT: &str = "made on the router's page";
 /// The comment of a silence for the [`Identity`] of an alert.
-pub(super) const LASTING: &str = "made on the router's page; it also holds if the exporter gets a new pod";
+pub(super) const LASTING: &str =
+    "made on the router's page; it also holds if the exporter gets a new pod";
 
 /// A silence in `/api/v2/silences`.
 #[derive(Clone, Debug, Deserialize)]
@@ -42,14 +44,24 @@ struct Status {
 impl Listed {
     /// Whether it holds, and was made here for one of these alerts. Its id is then safe in a path.
     pub(super) fn is_own(&self, alerts: &[Identity]) -> bool {
-        let is_id = self.id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+        let is_id = self
+            .id
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
         let exact = self.exact_labels().map(|labels| Identity::of(&labels));
-        self.holds() && is_id && alerts.iter().any(|alert| exact.as_ref() == Some(alert) || self.has_matchers_of(alert))
+        self.holds()
+            && is_id
+            && alerts
+                .iter()
+                .any(|alert| exact.as_ref() == Some(alert) || self.has_matchers_of(alert))
     }
 
-    /// The labels of its alert, if it would end with the exporter's pod, and none of `all` was made to outlast that.
+    /// The labels of its alert, if it would end with the exporter's pod, and none of `all` was made
+    /// to outlast that.
     pub(super) fn to_widen(&self, all: &[Listed]) -> Option<Labels> {
-        let labels = self.exact_labels().filter(|_| self.holds() && self.comment == EXACT)?;
+        let labels = self
+            .exact_labels()
+            .filter(|_| self.holds() && self.comment == EXACT)?;
         let identity = Identity::of(&labels);
         (!all.iter().any(|other| other.has_matchers_of(&identity))).then_some(labels)
     }
@@ -60,13 +72,25 @@ impl Listed {
 
     /// `None` if it leaves labels out, or a person has given it another kind of matcher.
     fn exact_labels(&self) -> Option<Labels> {
-        let is_exact =
-            self.comment != LASTING && self.matchers.iter().all(|one| !one.is_regex && one.is_equal != Some(false));
-        is_exact.then(|| self.matchers.iter().map(|one| (one.name.clone(), one.value.clone())).collect())
+        let is_exact = self.comment != LASTING
+            && self
+                .matchers
+                .iter()
+                .all(|one| !one.is_regex && one.is_equal != Some(false));
+        is_exact.then(|| {
+            self.matchers
+                .iter()
+                .map(|one| (one.name.clone(), one.value.clone()))
+                .collect()
+        })
     }
 
     fn has_matchers_of(&self, alert: &Identity) -> bool {
-        let has = |(name, _, value)| self.matchers.iter().any(|one| one.name == name && one.value == value);
+        let has = |(name, _, value)| {
+            self.matchers
+                .iter()
+                .any(|one| one.name == name && one.value == value)
+        };
         alert.matchers().count() == self.matchers.len() && alert.matchers().all(has)
     }
 

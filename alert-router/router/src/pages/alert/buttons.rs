@@ -11,8 +11,11 @@ use crate::event_loop::Stored;
 use crate::pages::{Controls, silences};
 
 /// The silences to choose from: the value of the button, its label, and the hours.
-pub(super) const SILENCES: [(&str, &str, u64); 3] =
-    [("4h", "4 hours", 4), ("1d", "1 day", 24), ("1w", "1 week", 7 * 24)];
+pub(super) const SILENCES: [(&str, &str, u64); 3] = [
+    ("4h", "4 hours", 4),
+    ("1d", "1 day", 24),
+    ("1w", "1 week", 7 * 24),
+];
 
 /// A button that was pressed.
 pub(super) struct Pressed<'a> {
@@ -28,9 +31,16 @@ pub(super) async fn press(
     controls: &Controls,
     alertmanagers: Option<&Alertmanagers>,
     found: &Found,
-    Pressed { button, seen, group }: Pressed<'_>,
+    Pressed {
+        button,
+        seen,
+        group,
+    }: Pressed<'_>,
 ) -> Result<()> {
-    ensure!(!found.is_own() || ["ack", "unack"].contains(&button), "The router's own alerts cannot be silenced");
+    ensure!(
+        !found.is_own() || ["ack", "unack"].contains(&button),
+        "The router's own alerts cannot be silenced"
+    );
     let event = match button {
         "unack" if found.firing.is_some() => Event::Unacknowledged { group },
         "unsilence" => {
@@ -38,25 +48,42 @@ pub(super) async fn press(
             if found.live.is_none() {
                 return Ok(());
             }
-            Event::Suppressed { group, suppression: None }
+            Event::Suppressed {
+                group,
+                suppression: None,
+            }
         }
         _ if found.firing.is_none() => bail!("This alert has ended"),
         _ => {
             // Nobody has seen an alert that joined after the page was made, so nobody has muted it.
             let alerts = {
                 let engine = controls.shared.engine();
-                let is_same = engine.details(&group).is_some_and(|now| now.firing_digest == seen);
-                ensure!(is_same, "The alerts have changed since you opened the page. Look at them, and press again");
+                let is_same = engine
+                    .details(&group)
+                    .is_some_and(|now| now.firing_digest == seen);
+                ensure!(
+                    is_same,
+                    "The alerts have changed since you opened the page. Look at them, and press again"
+                );
                 engine.firing_labels(&group)
             };
             if button == "ack" {
                 Event::Acknowledged { group }
             } else {
-                let (.., hours) =
-                    SILENCES.iter().find(|(value, ..)| *value == button).context("There is no such button")?;
-                let until = controls.shared.clock.now().after(Duration::from_secs(hours * 3600));
+                let (.., hours) = SILENCES
+                    .iter()
+                    .find(|(value, ..)| *value == button)
+                    .context("There is no such button")?;
+                let until = controls
+                    .shared
+                    .clock
+                    .now()
+                    .after(Duration::from_secs(hours * 3600));
                 silences::make(alertmanagers, alerts, until).await?;
-                Event::Suppressed { group, suppression: Some(Suppression::Silenced(until)) }
+                Event::Suppressed {
+                    group,
+                    suppression: Some(Suppression::Silenced(until)),
+                }
             }
         }
     };

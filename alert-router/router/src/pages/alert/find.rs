@@ -1,8 +1,9 @@
-//! Finds the episode that a path names: in the engine while it is the latest of its group, otherwise in the ledger.
+//! Finds the episode that a path names: in the engine while it is the latest of its group,
+//! otherwise in the ledger.
 
 use gjallarhorn_engine::{
-    AlertDetails, DeliveryId, Engine, Event, FiringGroup, GroupDetails, GroupId, Labels, Limits, Policy, Timestamp,
-    parse,
+    AlertDetails, DeliveryId, Engine, Event, FiringGroup, GroupDetails, GroupId, Labels, Limits,
+    Policy, Timestamp, parse,
 };
 use gjallarhorn_service::http::Head;
 
@@ -16,15 +17,21 @@ use crate::shared::Shared;
 pub(super) struct Address {
     pub(super) group: GroupId,
     pub(super) episode: u64,
-    /// The event that began it. The history names it, because a group that was forgotten counts its episodes anew.
+    /// The event that began it. The history names it, because a group that was forgotten counts its
+    /// episodes anew.
     pub(super) seq: Option<i64>,
 }
 
 impl Address {
     pub(super) fn parse(group: &str, episode: &str, head: &Head) -> Option<Address> {
-        let is_id = (1..=32).contains(&group.len()) && group.bytes().all(|byte| byte.is_ascii_alphanumeric());
+        let is_id = (1..=32).contains(&group.len())
+            && group.bytes().all(|byte| byte.is_ascii_alphanumeric());
         let seq = head.query("seq").and_then(|seq| seq.parse().ok());
-        Some(Address { group: GroupId(group.to_owned()), episode: episode.parse().ok().filter(|_| is_id)?, seq })
+        Some(Address {
+            group: GroupId(group.to_owned()),
+            episode: episode.parse().ok().filter(|_| is_id)?,
+            seq,
+        })
     }
 }
 
@@ -47,46 +54,93 @@ pub(super) struct Found {
 
 impl Found {
     /// Looks for an episode. One that fires is found even if the ledger cannot be read.
-    pub(super) async fn at(address: &Address, shared: &Shared, ledger: &LedgerReader) -> Option<Found> {
-        let Address { group, episode, seq } = address.clone();
-        let recorded =
-            ledger.if_quick(move |directory| episodes::one(directory, &group.0, episode, seq)).await.flatten();
-        let is_latest = seq.is_none() || recorded.as_ref().is_some_and(|recorded| recorded.is_latest);
+    pub(super) async fn at(
+        address: &Address,
+        shared: &Shared,
+        ledger: &LedgerReader,
+    ) -> Option<Found> {
+        let Address {
+            group,
+            episode,
+            seq,
+        } = address.clone();
+        let recorded = ledger
+            .if_quick(move |directory| episodes::one(directory, &group.0, episode, seq))
+            .await
+            .flatten();
+        let is_latest =
+            seq.is_none() || recorded.as_ref().is_some_and(|recorded| recorded.is_latest);
         let (mut live, groups) = {
             let engine = shared.engine();
-            (engine.details(&address.group).filter(|live| is_latest && live.episode == episode), engine.firing_groups())
+            (
+                engine
+                    .details(&address.group)
+                    .filter(|live| is_latest && live.episode == episode),
+                engine.firing_groups(),
+            )
         };
         let alerts = match (&mut live, &recorded) {
             (Some(live), _) => std::mem::take(&mut live.alerts),
-            (None, Some(recorded)) => recorded.webhook.as_deref().and_then(alerts_of).unwrap_or_default(),
+            (None, Some(recorded)) => recorded
+                .webhook
+                .as_deref()
+                .and_then(alerts_of)
+                .unwrap_or_default(),
             (None, None) => return None,
         };
-        let firing = groups.iter().find(|group| group.id == address.group && live.is_some()).cloned();
+        let firing = groups
+            .iter()
+            .find(|group| group.id == address.group && live.is_some())
+            .cloned();
         let cause = firing
             .as_ref()
-            .and_then(|firing| groups.iter().find(|group| Some(&group.id) == firing.cause.as_ref()))
+            .and_then(|firing| {
+                groups
+                    .iter()
+                    .find(|group| Some(&group.id) == firing.cause.as_ref())
+            })
             .cloned();
-        let consequences =
-            groups.into_iter().filter(|group| firing.is_some() && group.cause.as_ref() == Some(&address.group));
-        Some(Found { consequences: consequences.map(without_advice).collect(), live, recorded, alerts, firing, cause })
+        let consequences = groups
+            .into_iter()
+            .filter(|group| firing.is_some() && group.cause.as_ref() == Some(&address.group));
+        Some(Found {
+            consequences: consequences.map(without_advice).collect(),
+            live,
+            recorded,
+            alerts,
+            firing,
+            cause,
+        })
     }
 
     /// The alert that the request has chosen, or the main one.
     pub(super) fn chosen(&self, head: &Head) -> Option<&AlertDetails> {
-        self.alerts.iter().find(|alert| Some(alert.id.as_str()) == head.query("alert")).or(self.alerts.first())
+        self.alerts
+            .iter()
+            .find(|alert| Some(alert.id.as_str()) == head.query("alert"))
+            .or(self.alerts.first())
     }
 
     /// When it ended.
     pub(super) fn ended_at(&self) -> Option<Timestamp> {
         match &self.live {
             Some(live) => live.ended_at,
-            None => self.recorded.as_ref()?.listed.episode.ended_ms.map(Timestamp),
+            None => self
+                .recorded
+                .as_ref()?
+                .listed
+                .episode
+                .ended_ms
+                .map(Timestamp),
         }
     }
 
     /// The labels of all its alerts.
     pub(super) fn labels(&self) -> Vec<Labels> {
-        self.alerts.iter().map(|alert| alert.subject.labels.clone()).collect()
+        self.alerts
+            .iter()
+            .map(|alert| alert.subject.labels.clone())
+            .collect()
     }
 
     /// Whether a person works on it.
@@ -105,7 +159,17 @@ fn alerts_of(body: &[u8]) -> Option<Vec<AlertDetails>> {
     let webhook = Box::new(parse(body, &Limits::default()).ok()?);
     let at = webhook.alerts.iter().map(|alert| alert.starts_at).max()?;
     let mut engine = Engine::new(Policy::default());
-    let decisions =
-        engine.apply(at, &Event::Received { source: "ledger".into(), delivery: DeliveryId::default(), webhook });
-    Some(engine.details(&decisions.into_iter().find_map(|decision| decision.group)?)?.alerts)
+    let decisions = engine.apply(
+        at,
+        &Event::Received {
+            source: "ledger".into(),
+            delivery: DeliveryId::default(),
+            webhook,
+        },
+    );
+    Some(
+        engine
+            .details(&decisions.into_iter().find_map(|decision| decision.group)?)?
+            .alerts,
+    )
 }

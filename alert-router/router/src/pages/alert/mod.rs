@@ -1,4 +1,5 @@
-//! The page of an alert: what is wrong, its cause and consequences, timeline, graph and runbook, and the buttons that mute it.
+//! The page of an alert: what is wrong, its cause and consequences, timeline, graph and runbook,
+//! and the buttons that mute it.
 //!
 //! | path | who may press the buttons |
 //! |---|---|
@@ -73,7 +74,13 @@ impl AlertPages {
                 Route::post(&path, move |request| posted.clone().press(request)).and_below(),
             ]
         };
-        [PATH.to_owned(), format!("{ACTIONS_PATH}/{}", ActionLinks::PAGE_WORD)].into_iter().flat_map(routes).collect()
+        [
+            PATH.to_owned(),
+            format!("{ACTIONS_PATH}/{}", ActionLinks::PAGE_WORD),
+        ]
+        .into_iter()
+        .flat_map(routes)
+        .collect()
     }
 
     async fn show(self: Arc<Self>, head: Head) -> Answer {
@@ -92,22 +99,42 @@ impl AlertPages {
         };
         if !visit.is_signed && !self.controls.access.is_pressed(&request) {
             return self
-                .page(403, &visit, head, Some("Nothing was done: the page was not valid any more".into()))
+                .page(
+                    403,
+                    &visit,
+                    head,
+                    Some("Nothing was done: the page was not valid any more".into()),
+                )
                 .await;
         }
         let [button, seen] = ["do", "seen"].map(|name| field(&request, name).unwrap_or_default());
-        let pressed = Pressed { button: &button, seen: &seen, group: visit.address.group.clone() };
-        match buttons::press(&self.controls, self.alertmanagers.as_ref(), &visit.found, pressed).await {
+        let pressed = Pressed {
+            button: &button,
+            seen: &seen,
+            group: visit.address.group.clone(),
+        };
+        match buttons::press(
+            &self.controls,
+            self.alertmanagers.as_ref(),
+            &visit.found,
+            pressed,
+        )
+        .await
+        {
             Ok(()) => redirect(head.uri.path_and_query().map_or("/", |path| path.as_str())),
-            Err(error) => self.page(409, &visit, head, Some(format!("{error:#}"))).await,
+            Err(error) => {
+                self.page(409, &visit, head, Some(format!("{error:#}")))
+                    .await
+            }
         }
     }
 
     async fn visit(&self, head: &Head) -> Result<Visit, Answer> {
         let Controls { access, shared, .. } = &*self.controls;
         let link = head.path().strip_prefix(ACTIONS_PATH);
-        let is_signed =
-            link.zip(access.key.as_ref()).is_some_and(|(link, key)| key.parts(link, shared.clock.now()).is_some());
+        let is_signed = link
+            .zip(access.key.as_ref())
+            .is_some_and(|(link, key)| key.parts(link, shared.clock.now()).is_some());
         // A link that has expired still shows the page, as to anybody.
         let address = match link.unwrap_or(head.path()).split('/').collect::<Vec<_>>()[..] {
             ["", _, group, episode, ..] => Address::parse(group, episode, head),
@@ -116,21 +143,52 @@ impl AlertPages {
         if let Some(address) = address
             && let Some(found) = Found::at(&address, shared, &self.ledger).await
         {
-            return Ok(Visit { address, is_signed, found });
+            return Ok(Visit {
+                address,
+                is_signed,
+                found,
+            });
         }
-        let notice =
-            Notice::new("This alert is not known", "It is older than the history, or the journal cannot be read.");
-        let notice = Notice { link: Some(("/", "Status")), ..notice };
-        Err(signed::answer(404, "Not known", PATH, back_to_wall(head), &notice.to_string()))
+        let notice = Notice::new(
+            "This alert is not known",
+            "It is older than the history, or the journal cannot be read.",
+        );
+        let notice = Notice {
+            link: Some(("/", "Status")),
+            ..notice
+        };
+        Err(signed::answer(
+            404,
+            "Not known",
+            PATH,
+            back_to_wall(head),
+            &notice.to_string(),
+        ))
     }
 
-    async fn page(&self, status: u16, visit: &Visit, head: &Head, failure: Option<String>) -> Answer {
+    async fn page(
+        &self,
+        status: u16,
+        visit: &Visit,
+        head: &Head,
+        failure: Option<String>,
+    ) -> Answer {
         const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self'; base-uri 'none'; \
                               form-action 'self'; frame-ancestors 'none'";
-        let (Visit { address, is_signed, found }, Controls { access, shared, .. }) = (visit, &*self.controls);
+        let (
+            Visit {
+                address,
+                is_signed,
+                found,
+            },
+            Controls { access, shared, .. },
+        ) = (visit, &*self.controls);
         let path = format!("{PATH}/{}/{}", address.group, address.episode);
         let from = back_to_wall(head).map_or("", |_| "?from=wall");
-        let seq = address.seq.map(|seq| format!("seq={seq}&")).unwrap_or_default();
+        let seq = address
+            .seq
+            .map(|seq| format!("seq={seq}&"))
+            .unwrap_or_default();
         let query = seq + back_to_wall(head).map_or("", |_| "from=wall&");
         let rights = match (is_signed, access.is_logged_in(head)) {
             (true, _) => Rights::Act(None),
@@ -138,10 +196,14 @@ impl AlertPages {
             (false, false) => Rights::LogIn(format!("{LOGIN_PATH}{path}?{query}")),
         };
         let alert = found.chosen(head);
-        let graph = alert.filter(|alert| self.graphs.is_some() && charts::find(&alert.subject).is_some());
-        let graph = graph.map(|alert| format!("{}{path}{GRAPH}?{query}alert={}", shared.prefix(), alert.id));
-        let (can_silence, own_silence) =
-            (self.alertmanagers.is_some() && !found.is_own(), self.own_silence(found).await);
+        let graph =
+            alert.filter(|alert| self.graphs.is_some() && charts::find(&alert.subject).is_some());
+        let graph = graph
+            .map(|alert| format!("{}{path}{GRAPH}?{query}alert={}", shared.prefix(), alert.id));
+        let (can_silence, own_silence) = (
+            self.alertmanagers.is_some() && !found.is_own(),
+            self.own_silence(found).await,
+        );
         let page = Page {
             found,
             alert,
@@ -154,11 +216,20 @@ impl AlertPages {
             from,
             now: shared.clock.now(),
         };
-        let html = self.secrets.scrub(&frame(page.title(), PATH, back_to_wall(head), &page.to_string()));
-        Answer::html(status, html).with(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY))
+        let html = self.secrets.scrub(&frame(
+            page.title(),
+            PATH,
+            back_to_wall(head),
+            &page.to_string(),
+        ));
+        Answer::html(status, html).with(
+            header::CONTENT_SECURITY_POLICY,
+            HeaderValue::from_static(POLICY),
+        )
     }
 
-    /// The end of our silences. The engine does not know them after the episode has ended, or another alert has joined.
+    /// The end of our silences. The engine does not know them after the episode has ended, or
+    /// another alert has joined.
     async fn own_silence(&self, found: &Found) -> Option<Timestamp> {
         let (alertmanagers, labels) = (self.alertmanagers.as_ref()?, found.labels());
         tokio::time::timeout(SILENCES_DEADLINE, alertmanagers.own_silences(&labels))
@@ -170,7 +241,15 @@ impl AlertPages {
     }
 
     async fn graph(&self, found: &Found, head: &Head) -> Answer {
-        let png = async { self.graphs.as_ref()?.png(&found.chosen(head)?.subject, found.ended_at()).await };
-        png.await.map_or(Answer::of(404, "image/svg+xml", NO_GRAPH), |png| Answer::of(200, "image/png", png))
+        let png = async {
+            self.graphs
+                .as_ref()?
+                .png(&found.chosen(head)?.subject, found.ended_at())
+                .await
+        };
+        png.await
+            .map_or(Answer::of(404, "image/svg+xml", NO_GRAPH), |png| {
+                Answer::of(200, "image/png", png)
+            })
     }
 }

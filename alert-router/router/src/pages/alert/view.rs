@@ -48,36 +48,71 @@ impl Page<'_> {
     /// What is or was wrong.
     pub(super) fn title(&self) -> &str {
         let live = self.found.live.as_ref().map(|live| live.text.as_str());
-        live.or(self.found.recorded.as_ref().map(|recorded| recorded.listed.episode.text.as_str())).unwrap_or_default()
+        live.or(self
+            .found
+            .recorded
+            .as_ref()
+            .map(|recorded| recorded.listed.episode.text.as_str()))
+            .unwrap_or_default()
     }
 
     /// The class of its colour, and its state in words.
     fn state(&self) -> (&'static str, String) {
         let Some(live) = &self.found.live else {
-            let Some(listed) = self.found.recorded.as_ref().map(|recorded| &recorded.listed) else {
+            let Some(listed) = self
+                .found
+                .recorded
+                .as_ref()
+                .map(|recorded| &recorded.listed)
+            else {
                 return ("unknown", String::new());
             };
-            let (episode, severity) = (&listed.episode, listed.severity.map_or("alert", Severity::as_str));
+            let (episode, severity) = (
+                &listed.episode,
+                listed.severity.map_or("alert", Severity::as_str),
+            );
             let (class, end) = match episode.standing {
                 Standing::Over => ("over", format!("over after {}", episode.duration())),
                 Standing::Removed | Standing::NoLongerReported => ("closed", episode.duration()),
-                Standing::Firing | Standing::Unknown => ("unknown", "its end is not known".to_owned()),
+                Standing::Firing | Standing::Unknown => {
+                    ("unknown", "its end is not known".to_owned())
+                }
             };
-            return (class, format!("{severity} of {}, {end}", day_and_time(&Timestamp(episode.at_ms), &self.now)));
+            return (
+                class,
+                format!(
+                    "{severity} of {}, {end}",
+                    day_and_time(&Timestamp(episode.at_ms), &self.now)
+                ),
+            );
         };
         let (severity, since) = (live.severity.as_str(), day_and_time(&live.since, &self.now));
         let lasted = ago(live.ended_at.unwrap_or(self.now).since(live.since));
         match (live.ended_at, live.unknown) {
-            (None, None) => (severity, format!("{severity}, firing for {lasted}, since {since}")),
+            (None, None) => (
+                severity,
+                format!("{severity}, firing for {lasted}, since {since}"),
+            ),
             (None, Some(_)) => ("unknown", format!("unknown, was {severity} since {since}")),
-            _ if live.has_recovered => ("over", format!("{severity} of {since}, over after {lasted}")),
-            _ => ("closed", format!("{severity} of {since}, closed after {lasted} without a sign of health")),
+            _ if live.has_recovered => (
+                "over",
+                format!("{severity} of {since}, over after {lasted}"),
+            ),
+            _ => (
+                "closed",
+                format!("{severity} of {since}, closed after {lasted} without a sign of health"),
+            ),
         }
     }
 
     /// Until when it is silenced, by us or by anybody.
     fn silenced_until(&self) -> Option<Timestamp> {
-        let known = match self.found.firing.as_ref().and_then(|group| group.suppression) {
+        let known = match self
+            .found
+            .firing
+            .as_ref()
+            .and_then(|group| group.suppression)
+        {
             Some(Suppression::Silenced(until)) => Some(until),
             _ => None,
         };
@@ -86,49 +121,105 @@ impl Page<'_> {
 
     /// What holds its messages back, besides a silence.
     fn notes(&self) -> Vec<String> {
-        let Some(group) = &self.found.firing else { return Vec::new() };
+        let Some(group) = &self.found.firing else {
+            return Vec::new();
+        };
         let maintenance = group.maintenance_until.filter(|until| *until > self.now);
-        let maintenance = maintenance
-            .map(|until| format!("Its host is under maintenance until {}.", day_and_time(&until, &self.now)));
-        let inhibited =
-            (group.suppression == Some(Suppression::Inhibited)).then(|| "Alertmanager inhibits it.".to_owned());
-        let unknown = self.found.live.as_ref().and_then(|live| live.unknown).map(str::to_owned);
-        unknown.into_iter().chain(maintenance).chain(inhibited).collect()
+        let maintenance = maintenance.map(|until| {
+            format!(
+                "Its host is under maintenance until {}.",
+                day_and_time(&until, &self.now)
+            )
+        });
+        let inhibited = (group.suppression == Some(Suppression::Inhibited))
+            .then(|| "Alertmanager inhibits it.".to_owned());
+        let unknown = self
+            .found
+            .live
+            .as_ref()
+            .and_then(|live| live.unknown)
+            .map(str::to_owned);
+        unknown
+            .into_iter()
+            .chain(maintenance)
+            .chain(inhibited)
+            .collect()
     }
 
     /// What happened and what was sent, the oldest first.
     fn timeline(&self) -> Vec<(String, String)> {
         let mut entries: Vec<(i64, String)> = Vec::new();
-        entries.extend(self.found.live.iter().flat_map(|live| &live.timeline).map(|(at, text)| (at.0, text.clone())));
+        entries.extend(
+            self.found
+                .live
+                .iter()
+                .flat_map(|live| &live.timeline)
+                .map(|(at, text)| (at.0, text.clone())),
+        );
         if let Some(recorded) = &self.found.recorded {
             let episode = &recorded.listed.episode;
             if self.found.live.is_none() {
                 entries.push((episode.at_ms, episode.text.clone()));
-                entries.extend(recorded.steps.iter().chain(&episode.gaps).map(|step| (step.at_ms, step.text.clone())));
+                entries.extend(
+                    recorded
+                        .steps
+                        .iter()
+                        .chain(&episode.gaps)
+                        .map(|step| (step.at_ms, step.text.clone())),
+                );
                 entries.extend(episode.ended_ms.map(|at_ms| (at_ms, "ended".to_owned())));
             }
-            entries.extend(episode.messages.iter().map(|message| (message.at_ms, format!("to {}", message.text))));
+            entries.extend(
+                episode
+                    .messages
+                    .iter()
+                    .map(|message| (message.at_ms, format!("to {}", message.text))),
+            );
         }
         entries.sort_by_key(|(at_ms, _)| *at_ms);
         let day = |at_ms: i64| formatted(at_ms, "%F");
-        let format =
-            if entries.iter().all(|(at_ms, _)| day(*at_ms) == day(self.now.0)) { "%H:%M" } else { "%-d %b %H:%M" };
-        entries.into_iter().map(|(at_ms, text)| (formatted(at_ms, format), text)).collect()
+        let format = if entries
+            .iter()
+            .all(|(at_ms, _)| day(*at_ms) == day(self.now.0))
+        {
+            "%H:%M"
+        } else {
+            "%-d %b %H:%M"
+        };
+        entries
+            .into_iter()
+            .map(|(at_ms, text)| (formatted(at_ms, format), text))
+            .collect()
     }
 
     /// Our runbook for the alert. Without the alert, the ledger still has the name of its rule.
     fn runbook(&self) -> Option<Filled> {
         let Some(alert) = self.alert else {
-            return runbooks::filled(self.found.recorded.as_ref()?.listed.episode.alerts.first()?, None);
+            return runbooks::filled(
+                self.found
+                    .recorded
+                    .as_ref()?
+                    .listed
+                    .episode
+                    .alerts
+                    .first()?,
+                None,
+            );
         };
-        let values = Values { labels: &alert.subject.labels, action: alert.action.as_deref().unwrap_or_default() };
+        let values = Values {
+            labels: &alert.subject.labels,
+            action: alert.action.as_deref().unwrap_or_default(),
+        };
         let path = runbooks::own(alert.runbook_url.as_deref()?)?;
         runbooks::filled(path.rsplit('/').next()?, Some(values))
     }
 
     /// The link to the runbook of another project.
     fn foreign_runbook(&self) -> Option<&str> {
-        self.alert?.runbook_url.as_deref().filter(|url| url.contains("://") && runbooks::own(url).is_none())
+        self.alert?
+            .runbook_url
+            .as_deref()
+            .filter(|url| url.contains("://") && runbooks::own(url).is_none())
     }
 
     fn is_chosen(&self, alert: &AlertDetails) -> bool {

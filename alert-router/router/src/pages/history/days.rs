@@ -1,5 +1,5 @@
-//! A bar of 30 days for each host. A day has the colour of its worst alert. It is green only if Prometheus saw the host's exporter and
-//! ran our rules for all of it.
+//! A bar of 30 days for each host. A day has the colour of its worst alert. It is green only if
+//! Prometheus saw the host's exporter and ran our rules for all of it.
 
 use std::collections::BTreeMap;
 
@@ -21,13 +21,13 @@ const MAX_HOSTS: usize = 50;
 const LOOK: i64 = 300;
 /// How many looks a green day may lack: a reboot.
 const MAY_LACK: i64 = 3;
-/// For each hour, at how many looks an exporter answered while our rules ran. It is evaluated at the hour's last second, so the range
-/// begins a second before the first look: Prometheus 3 leaves out the first instant of a range, and Prometheus 2 does not.
+/// For each hour, at how many looks an exporter answered while our rules ran. It is evaluated at
+/// the hour's last second, so the range begins a second before the first look: Prometheus 3 leaves
+/// out the first instant of a range, and Prometheus 2 does not.
 const SEEN: &str = "sum_over_time((max by (instance) (up{job=~\".*gjallarhorn-exporter.*\"}) \
                     and on () ALERTS{alertname=\"Watchdog\",severity=\"info\"})[1h:5m])";
 /// The alerts of each hour, also those that were silenced and never came here.
-const FIRED: &str =
-    "max by (instance, node, severity) (max_over_time(ALERTS{alertstate=\"firing\",severity!~\"info|none\"}[3599s]))";
+const FIRED: &str = "max by (instance, node, severity) (max_over_time(ALERTS{alertstate=\"firing\",severity!~\"info|none\"}[3599s]))";
 
 /// What is known of a host on one day, the worst last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,7 +41,13 @@ pub(super) enum Day {
 
 impl Day {
     /// In the order of the legend.
-    pub(super) const ALL: [Day; 5] = [Day::Healthy, Day::Warning, Day::Critical, Day::Partly, Day::NoData];
+    pub(super) const ALL: [Day; 5] = [
+        Day::Healthy,
+        Day::Warning,
+        Day::Critical,
+        Day::Partly,
+        Day::NoData,
+    ];
 
     /// Its class, and its meaning.
     pub(super) const fn words(self) -> (&'static str, &'static str) {
@@ -73,21 +79,40 @@ pub(super) struct Month {
 impl Month {
     pub(super) fn until(now: Timestamp, zone: &TimeZone) -> Month {
         let start = |back: i32| {
-            let today = jiff::Timestamp::from_second(now.secs()).ok()?.to_zoned_datetime(zone.clone());
-            Some(today.checked_sub(back.days()).ok()?.start_of_day().ok()?.timestamp().as_second())
+            let today = jiff::Timestamp::from_second(now.secs())
+                .ok()?
+                .to_zoned_datetime(zone.clone());
+            Some(
+                today
+                    .checked_sub(back.days())
+                    .ok()?
+                    .start_of_day()
+                    .ok()?
+                    .timestamp()
+                    .as_second(),
+            )
         };
-        Month { starts: (0..DAYS).rev().filter_map(start).collect(), now: now.secs() }
+        Month {
+            starts: (0..DAYS).rev().filter_map(start).collect(),
+            now: now.secs(),
+        }
     }
 
     /// The date of a day: `3 Dec`.
     pub(super) fn date(&self, day: usize) -> String {
-        self.starts.get(day).map(|start| formatted(start * 1000, "%-d %b")).unwrap_or_default()
+        self.starts
+            .get(day)
+            .map(|start| formatted(start * 1000, "%-d %b"))
+            .unwrap_or_default()
     }
 
     /// Asks for each hour of it.
     pub(super) async fn ask(&self, prometheus: &Api) -> Result<Hours, String> {
         // Each step looks back over its hour.
-        let first = self.starts.first().map_or(self.now, |start| start + HOUR - 1);
+        let first = self
+            .starts
+            .first()
+            .map_or(self.now, |start| start + HOUR - 1);
         let steps = (self.now - first + HOUR - 1) / HOUR;
         let (seen, fired) = tokio::try_join!(
             range(prometheus, SEEN, first, HOUR, steps),
@@ -96,27 +121,43 @@ impl Month {
         Ok(Hours { seen, fired })
     }
 
-    /// The days of each host. If Prometheus names no host, those of the ledger's episodes are shown.
+    /// The days of each host. If Prometheus names no host, those of the ledger's episodes are
+    /// shown.
     pub(super) fn bars(&self, hours: &Hours, troubles: &[Trouble]) -> BTreeMap<String, Vec<Day>> {
         let mut bars: BTreeMap<String, Vec<Day>> = BTreeMap::new();
         for series in hours.seen.iter().take(MAX_HOSTS) {
-            let Some(host) = series.metric.get("instance") else { continue };
+            let Some(host) = series.metric.get("instance") else {
+                continue;
+            };
             let seen = self.seen(series);
             // Of two exporters on a host, one may have been replaced by the other.
-            let days = bars.entry(without_port(host).to_owned()).or_insert_with(|| seen.clone());
+            let days = bars
+                .entry(without_port(host).to_owned())
+                .or_insert_with(|| seen.clone());
             for (day, seen) in days.iter_mut().zip(seen) {
                 *day = seen.max(*day);
             }
         }
-        let recent = troubles.iter().filter(|trouble| self.day(trouble.until_ms / 1000).is_some());
+        let recent = troubles
+            .iter()
+            .filter(|trouble| self.day(trouble.until_ms / 1000).is_some());
         if bars.is_empty() {
-            for trouble in recent.clone().filter(|trouble| is_host(&trouble.place)).take(MAX_HOSTS) {
+            for trouble in recent
+                .clone()
+                .filter(|trouble| is_host(&trouble.place))
+                .take(MAX_HOSTS)
+            {
                 bars.insert(trouble.place.clone(), vec![Day::NoData; self.starts.len()]);
             }
         }
         for Range { metric, values } in &hours.fired {
-            for host in ["instance", "node"].iter().filter_map(|label| metric.get(*label)) {
-                let Some(days) = bars.get_mut(without_port(host)) else { continue };
+            for host in ["instance", "node"]
+                .iter()
+                .filter_map(|label| metric.get(*label))
+            {
+                let Some(days) = bars.get_mut(without_port(host)) else {
+                    continue;
+                };
                 for (time, _) in values {
                     self.paint(days, Severity::of(metric), *time as i64, *time as i64);
                 }
@@ -124,9 +165,16 @@ impl Month {
         }
         // The ledger also has the alerts that Prometheus never had, or has forgotten.
         for trouble in recent {
-            let Some(days) = bars.get_mut(&trouble.place) else { continue };
+            let Some(days) = bars.get_mut(&trouble.place) else {
+                continue;
+            };
             let severity = trouble.severity.unwrap_or(Severity::Warning);
-            self.paint(days, severity, trouble.from_ms / 1000, trouble.until_ms / 1000);
+            self.paint(
+                days,
+                severity,
+                trouble.from_ms / 1000,
+                trouble.until_ms / 1000,
+            );
         }
         bars
     }
@@ -160,12 +208,18 @@ impl Month {
             _ if looks + MAY_LACK < (end - start) / LOOK => Day::Partly,
             _ => Day::Healthy,
         };
-        looks.into_iter().zip(self.starts.iter().zip(ends)).map(day).collect()
+        looks
+            .into_iter()
+            .zip(self.starts.iter().zip(ends))
+            .map(day)
+            .collect()
     }
 
     /// The day of a second; `None` before the first.
     fn day(&self, second: i64) -> Option<usize> {
-        self.starts.partition_point(|start| *start <= second).checked_sub(1)
+        self.starts
+            .partition_point(|start| *start <= second)
+            .checked_sub(1)
     }
 }
 
@@ -173,9 +227,22 @@ impl Month {
 mod tests {
     use super::*;
 
-    fn series(labels: &[(&str, &str)], hours: impl Iterator<Item = i64>, start: i64, value: &str) -> Range {
-        let metric = labels.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
-        Range { metric, values: hours.map(|hour| ((start + (hour + 1) * HOUR - 1) as f64, value.to_owned())).collect() }
+    fn series(
+        labels: &[(&str, &str)],
+        hours: impl Iterator<Item = i64>,
+        start: i64,
+        value: &str,
+    ) -> Range {
+        let metric = labels
+            .iter()
+            .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+            .collect();
+        Range {
+            metric,
+            values: hours
+                .map(|hour| ((start + (hour + 1) * HOUR - 1) as f64, value.to_owned()))
+                .collect(),
+        }
     }
 
     #[test]
@@ -187,17 +254,49 @@ mod tests {
         let start = month.starts[24];
         let odin = [("instance", "odin:19134"), ("severity", "warning")];
         let seen = vec![
-            series(&odin, (0..4 * 24 + 25 + 12).filter(|hour| *hour != 30), start, "12"),
+            series(
+                &odin,
+                (0..4 * 24 + 25 + 12).filter(|hour| *hour != 30),
+                start,
+                "12",
+            ),
             series(&[("instance", "dead")], 0..100, start, "0"),
         ];
-        let hours = Hours { seen, fired: vec![series(&odin, 71..72, start, "1")] };
+        let hours = Hours {
+            seen,
+            fired: vec![series(&odin, 71..72, start, "1")],
+        };
         let at_ms = month.starts[27] * 1000;
-        let trouble =
-            Trouble { place: "odin".into(), severity: Some(Severity::Critical), from_ms: at_ms, until_ms: at_ms + 1 };
+        let trouble = Trouble {
+            place: "odin".into(),
+            severity: Some(Severity::Critical),
+            from_ms: at_ms,
+            until_ms: at_ms + 1,
+        };
         let bars = month.bars(&hours, std::slice::from_ref(&trouble));
-        let last = [Day::NoData, Day::Healthy, Day::Partly, Day::Warning, Day::Critical, Day::Healthy, Day::Healthy];
-        assert_eq!((&bars["odin"][23..], &bars["dead"]), (&last[..], &vec![Day::NoData; 30]));
-        let without_prometheus = month.bars(&Hours::default(), &[Trouble { until_ms: i64::MAX, ..trouble }]);
-        assert_eq!(without_prometheus["odin"], [vec![Day::NoData; 27], vec![Day::Critical; 3]].concat());
+        let last = [
+            Day::NoData,
+            Day::Healthy,
+            Day::Partly,
+            Day::Warning,
+            Day::Critical,
+            Day::Healthy,
+            Day::Healthy,
+        ];
+        assert_eq!(
+            (&bars["odin"][23..], &bars["dead"]),
+            (&last[..], &vec![Day::NoData; 30])
+        );
+        let without_prometheus = month.bars(
+            &Hours::default(),
+            &[Trouble {
+                until_ms: i64::MAX,
+                ..trouble
+            }],
+        );
+        assert_eq!(
+            without_prometheus["odin"],
+            [vec![Day::NoData; 27], vec![Day::Critical; 3]].concat()
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The page `/history`: the last 30 days of each host, the episodes that pass a filter, and which alerts fire most often.
+//! The page `/history`: the last 30 days of each host, the episodes that pass a filter, and which
+//! alerts fire most often.
 
 mod days;
 
@@ -47,7 +48,10 @@ pub fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Route {
         async move {
             let now = controls.shared.clock.now();
             let hours = hours(&controls, &kept, now).await;
-            match ledger.text(move |directory| body(directory, &request.head, now, hours)).await {
+            match ledger
+                .text(move |directory| body(directory, &request.head, now, hours))
+                .await
+            {
                 Ok(body) => signed::answer(200, "What happened", PATH, None, &body),
                 Err(answer) => answer,
             }
@@ -61,7 +65,9 @@ async fn hours(controls: &Controls, kept: &Kept, now: Timestamp) -> Result<Hours
     if let Some((_, hours)) = kept.as_ref().filter(|(at, _)| at.elapsed() < FRESH) {
         return hours.clone();
     }
-    let hours = Month::until(now, &TimeZone::system()).ask(prometheus.api()).await;
+    let hours = Month::until(now, &TimeZone::system())
+        .ask(prometheus.api())
+        .await;
     let hours = hours.map_err(|reason| format!("Prometheus cannot be reached ({reason})"));
     kept.insert((Instant::now(), hours)).1.clone()
 }
@@ -73,22 +79,53 @@ const NO_PROMETHEUS: &str = "The router's configuration names no `prometheus`";
 /// # Errors
 /// [`LedgerError`].
 pub fn page(directory: &Path, head: &Head, now: Timestamp) -> Result<String, LedgerError> {
-    Ok(frame("What happened", PATH, None, &body(directory, head, now, Err(NO_PROMETHEUS.into()))?))
+    Ok(frame(
+        "What happened",
+        PATH,
+        None,
+        &body(directory, head, now, Err(NO_PROMETHEUS.into()))?,
+    ))
 }
 
-fn body(directory: &Path, head: &Head, now: Timestamp, hours: Result<Hours, String>) -> Result<String, LedgerError> {
+fn body(
+    directory: &Path,
+    head: &Head,
+    now: Timestamp,
+    hours: Result<Hours, String>,
+) -> Result<String, LedgerError> {
     let before = head.query("before").and_then(|text| text.parse().ok());
     let filter = Filter {
-        words: head.query_decoded("q").unwrap_or_default().trim().chars().take(MAX_WORDS).collect(),
-        severity: SEVERITIES.into_iter().find(|severity| head.query("severity") == Some(severity.as_str())),
-        is_open: STATES.into_iter().find(|(word, _)| head.query("state") == Some(word)).map(|(_, is_open)| is_open),
+        words: head
+            .query_decoded("q")
+            .unwrap_or_default()
+            .trim()
+            .chars()
+            .take(MAX_WORDS)
+            .collect(),
+        severity: SEVERITIES
+            .into_iter()
+            .find(|severity| head.query("severity") == Some(severity.as_str())),
+        is_open: STATES
+            .into_iter()
+            .find(|(word, _)| head.query("state") == Some(word))
+            .map(|(_, is_open)| is_open),
     };
     let (episodes, older) = search(directory, before.unwrap_or(i64::MAX), SHOWN, &filter)?;
     let month = Month::until(now, &TimeZone::system());
-    let mut page = Page { filter, episodes, older, month, bars: BTreeMap::new(), no_hours: None, frequent: Vec::new() };
+    let mut page = Page {
+        filter,
+        episodes,
+        older,
+        month,
+        bars: BTreeMap::new(),
+        no_hours: None,
+        frequent: Vec::new(),
+    };
     if before.is_none() && page.filter == Filter::default() {
         page.no_hours = hours.as_ref().err().cloned();
-        page.bars = page.month.bars(&hours.unwrap_or_default(), &troubles(directory)?);
+        page.bars = page
+            .month
+            .bars(&hours.unwrap_or_default(), &troubles(directory)?);
         page.frequent = frequent(directory, now.0.saturating_sub(WEEK_MS))?;
         page.frequent.retain(|one| one.count > 1);
     }
@@ -117,15 +154,29 @@ impl Page {
 
     /// The query of the next page, with the same filter.
     fn older_query(&self) -> Option<String> {
-        let Filter { words, severity, is_open } = &self.filter;
-        let state = STATES.into_iter().find(|(_, state)| Some(*state) == *is_open).map(|(word, _)| word);
+        let Filter {
+            words,
+            severity,
+            is_open,
+        } = &self.filter;
+        let state = STATES
+            .into_iter()
+            .find(|(_, state)| Some(*state) == *is_open)
+            .map(|(word, _)| word);
         let keys = [
             ("q", Some(words.as_str()).filter(|words| !words.is_empty())),
             ("severity", severity.map(Severity::as_str)),
             ("state", state),
         ];
-        let keys = keys.into_iter().filter_map(|(key, value)| Some((key, value?)));
-        Some(Serializer::new(String::new()).append_pair("before", &self.older?.to_string()).extend_pairs(keys).finish())
+        let keys = keys
+            .into_iter()
+            .filter_map(|(key, value)| Some((key, value?)));
+        Some(
+            Serializer::new(String::new())
+                .append_pair("before", &self.older?.to_string())
+                .extend_pairs(keys)
+                .finish(),
+        )
     }
 
     fn is_filtered(&self) -> bool {
@@ -137,7 +188,9 @@ impl Page {
     }
 
     fn has_state(&self, word: &str) -> bool {
-        STATES.iter().any(|(known, is_open)| *known == word && self.filter.is_open == Some(*is_open))
+        STATES
+            .iter()
+            .any(|(known, is_open)| *known == word && self.filter.is_open == Some(*is_open))
     }
 }
 
@@ -151,7 +204,11 @@ fn time(listed: &Listed) -> String {
 
 /// The word for the severity of an episode, which is also the class of its colour.
 fn severity(listed: &Listed) -> &'static str {
-    if listed.episode.is_maintenance() { "" } else { listed.severity.map_or("", Severity::as_str) }
+    if listed.episode.is_maintenance() {
+        ""
+    } else {
+        listed.severity.map_or("", Severity::as_str)
+    }
 }
 
 /// The symbol of an episode, and the class of its duration.
@@ -167,7 +224,15 @@ fn mark(listed: &Listed) -> (&'static str, &'static str) {
 
 /// How many days of a bar there are of each kind, for a reader who does not see it.
 fn summary(days: &[Day]) -> String {
-    let counted = Day::ALL.map(|kind| (kind.words().1, days.iter().filter(|day| **day == kind).count()));
-    let counted = counted.iter().filter(|(_, count)| *count > 0).map(|(words, count)| format!("{words}: {count}"));
+    let counted = Day::ALL.map(|kind| {
+        (
+            kind.words().1,
+            days.iter().filter(|day| **day == kind).count(),
+        )
+    });
+    let counted = counted
+        .iter()
+        .filter(|(_, count)| *count > 0)
+        .map(|(words, count)| format!("{words}: {count}"));
     counted.collect::<Vec<_>>().join(", ")
 }

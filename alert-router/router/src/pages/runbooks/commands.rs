@@ -1,4 +1,5 @@
-//! Puts values in place of the placeholders of a command, quoted for a POSIX shell, and marks those that stay.
+//! Puts values in place of the placeholders of a command, quoted for a POSIX shell, and marks those
+//! that stay.
 
 use askama::Template;
 
@@ -29,18 +30,24 @@ pub(super) enum Part<'a> {
 pub(super) struct Command<'a>(pub(super) &'a [Part<'a>]);
 
 /// Splits one line. `value` gets the line up to the end of a placeholder, and the placeholder.
-pub(super) fn parts<'a, 'v>(line: &'a str, value: impl Fn(&str, &str) -> Option<&'v str>) -> Vec<Part<'a>> {
+pub(super) fn parts<'a, 'v>(
+    line: &'a str,
+    value: impl Fn(&str, &str) -> Option<&'v str>,
+) -> Vec<Part<'a>> {
     let is_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
     let (mut parts, mut done, mut start, mut quote) = (Vec::new(), 0, 0, None);
     for piece in line.split_inclusive(|letter| !is_word(letter)) {
         let word = piece.trim_end_matches(|letter| !is_word(letter));
         let (end, after) = (start + word.len(), piece[word.len()..].chars().next());
         // `NAME,ROTA` is a list of columns, and `POOL/set` any dataset.
-        let is_placeholder = (PLACEHOLDERS.split(' ').any(|name| name == word) && after != Some(','))
+        let is_placeholder = (PLACEHOLDERS.split(' ').any(|name| name == word)
+            && after != Some(','))
             || (word == "set" && line[..start].ends_with("POOL/"));
         if is_placeholder {
             // Inside quotes, our own would have no effect.
-            let value = value(&line[..end], word).filter(|_| quote.is_none()).and_then(quoted);
+            let value = value(&line[..end], word)
+                .filter(|_| quote.is_none())
+                .and_then(quoted);
             parts.push(Part::Text(&line[done..start]));
             parts.push(value.map_or(Part::Open(word), |value| Part::Filled(word, value)));
             done = end;
@@ -57,10 +64,14 @@ pub(super) fn parts<'a, 'v>(line: &'a str, value: impl Fn(&str, &str) -> Option<
     parts
 }
 
-/// A value as one word of a shell. `None` if quotes cannot make it safe: a program would take it for an option, it could look like another
-/// text or act on a terminal, or it was cut and ends with `…`.
+/// A value as one word of a shell. `None` if quotes cannot make it safe: a program would take it
+/// for an option, it could look like another text or act on a terminal, or it was cut and ends with
+/// `…`.
 fn quoted(value: &str) -> Option<String> {
-    let is_plain = value.len() <= MAX_VALUE && value.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
+    let is_plain = value.len() <= MAX_VALUE
+        && value
+            .bytes()
+            .all(|byte| byte.is_ascii_graphic() || byte == b' ');
     let is_safe = is_plain && !value.is_empty() && !value.starts_with('-');
     is_safe.then(|| shlex::try_quote(value).ok().map(Into::into))?
 }
@@ -77,7 +88,10 @@ mod tests {
             Part::Text(text) | Part::Open(text) => text.to_owned(),
             Part::Filled(_, value) => value,
         };
-        parts(line, |_, name| (name == "POOL").then_some(value)).into_iter().map(text).collect()
+        parts(line, |_, name| (name == "POOL").then_some(value))
+            .into_iter()
+            .map(text)
+            .collect()
     }
 
     #[test]
@@ -86,8 +100,19 @@ mod tests {
             filled("a POOL SPOOL 'POOL' \"it's POOL\" POOL/x NEW # POOL\n", "b"),
             "a b SPOOL 'POOL' \"it's POOL\" b/x NEW # POOL\n"
         );
-        for value in ["", "-f", "a\nreboot", "a\u{202e}b", "cut…", &"a".repeat(256)] {
-            assert_eq!(filled("zpool export POOL", value), "zpool export POOL", "{value}");
+        for value in [
+            "",
+            "-f",
+            "a\nreboot",
+            "a\u{202e}b",
+            "cut…",
+            &"a".repeat(256),
+        ] {
+            assert_eq!(
+                filled("zpool export POOL", value),
+                "zpool export POOL",
+                "{value}"
+            );
         }
     }
 
@@ -107,9 +132,13 @@ mod tests {
             "#a",
             "NEW",
         ] {
-            let output =
-                std::process::Command::new("sh").args(["-c", &filled("printf '%s|' POOL /x/POOL/y", value)]).output();
-            assert_eq!(String::from_utf8(output.unwrap().stdout).unwrap(), format!("{value}|/x/{value}/y|"));
+            let output = std::process::Command::new("sh")
+                .args(["-c", &filled("printf '%s|' POOL /x/POOL/y", value)])
+                .output();
+            assert_eq!(
+                String::from_utf8(output.unwrap().stdout).unwrap(),
+                format!("{value}|/x/{value}/y|")
+            );
         }
     }
 

@@ -1,7 +1,7 @@
 //! Which placeholder of which runbook stands for which value of its alert.
 //!
-//! Only what is listed here is filled in. `NODE`, for example, is often another node than that of the alert, and the label `namespace` may
-//! be that of an exporter.
+//! Only what is listed here is filled in. `NODE`, for example, is often another node than that of
+//! the alert, and the label `namespace` may be that of an exporter.
 
 use gjallarhorn_engine::Labels;
 
@@ -9,7 +9,8 @@ use gjallarhorn_engine::Labels;
 #[derive(Clone, Copy, Debug)]
 enum Source {
     Label(&'static str),
-    /// The label `exported_namespace`, which Prometheus makes if the exporter has a namespace too; otherwise `namespace`.
+    /// The label `exported_namespace`, which Prometheus makes if the exporter has a namespace too;
+    /// otherwise `namespace`.
     Namespace,
     /// The label `instance` without its port.
     Host,
@@ -24,17 +25,23 @@ enum Source {
 }
 use Source::{Claim, Dataset, Guid, Host, Label, Member, Namespace};
 
-const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed";
+const WITH_GUID: &str =
+    "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed";
 const UNCOVERED: &str = "BackupMissing BackupDataDropped BackupCopyExpiring";
 const WORKLOADS: &str = "AppDown AppUpdateFailed AppOutOfMemory VolumeFull CronJobFailing";
 
-/// The runbooks (`Zfs*`: all that begin so), the text that ends with the placeholder, and its value.
+/// The runbooks (`Zfs*`: all that begin so), the text that ends with the placeholder, and its
+/// value.
 const VALUES: [(&str, &str, Source); 26] = [
     ("Zfs*", "POOL", Label("pool")),
     ("ZfsQuotaNearlyFull", "DATASET", Label("dataset")),
     (WITH_GUID, "OLD", Guid),
     // In `/dev/disk/by-id/DISK` it is a name, which the alert does not have.
-    ("ZfsPoolDegraded ZfsRedundancyExhausted ZfsSpareFailed", "POOL DISK", Guid),
+    (
+        "ZfsPoolDegraded ZfsRedundancyExhausted ZfsSpareFailed",
+        "POOL DISK",
+        Guid,
+    ),
     ("BackupMissing BackupDataDropped", "DATASET", Dataset),
     (UNCOVERED, "NAMESPACE", Claim(0)),
     (UNCOVERED, "NAME", Claim(1)),
@@ -45,18 +52,34 @@ const VALUES: [(&str, &str, Source); 26] = [
     ("AppOutOfMemory", "NAME", Label("pod")),
     ("VolumeFull", "NAME", Label("persistentvolumeclaim")),
     ("CronJobFailing", "cronjob/NAME", Label("cronjob")),
-    ("CertificateNotRenewed SealedSecretFailed", "NAMESPACE", Namespace),
+    (
+        "CertificateNotRenewed SealedSecretFailed",
+        "NAMESPACE",
+        Namespace,
+    ),
     ("FluxStuck", "NAMESPACE", Label("exported_namespace")),
-    ("CertificateNotRenewed SealedSecretFailed FluxStuck ArgoAppStuck HostUnitFailed", "NAME", Label("name")),
+    (
+        "CertificateNotRenewed SealedSecretFailed FluxStuck ArgoAppStuck HostUnitFailed",
+        "NAME",
+        Label("name"),
+    ),
     ("HostUnitFailed", "UNIT", Label("name")),
     ("ExporterDown KubeNodeDown Source* Role*", "HOST", Host),
     ("KubeNodeDown", "node NAME", Label("instance")),
     ("KubeNodeDown", "drain NODE", Label("instance")),
     ("SourceStale", "ROLE", Label("role")),
-    ("NodeListMismatch NodeNotReady RoleTableDiffers", "NODE", Label("node")),
+    (
+        "NodeListMismatch NodeNotReady RoleTableDiffers",
+        "NODE",
+        Label("node"),
+    ),
     ("GhostMember", "remove-node ADDRESS", Member),
     ("PartialPartition", "-vz PEER", Label("node")),
-    ("StoreGap StoreCorrupt NodeNotConform NodeMemoryCgroupOff", "safe-to-stop NODE", Host),
+    (
+        "StoreGap StoreCorrupt NodeNotConform NodeMemoryCgroupOff",
+        "safe-to-stop NODE",
+        Host,
+    ),
 ];
 
 /// What is known of an alert.
@@ -68,46 +91,77 @@ pub(in crate::pages) struct Values<'a> {
 }
 
 impl<'a> Values<'a> {
-    /// The value of the placeholder `name` at the end of `text` in a runbook, as it is in the alert.
+    /// The value of the placeholder `name` at the end of `text` in a runbook, as it is in the
+    /// alert.
     pub(super) fn get(self, runbook: &str, text: &str, name: &str) -> Option<&'a str> {
         let is_named = |pattern: &str| gjallarhorn_text::wildcard::matches(pattern, runbook);
         let is_whole = |end: &str| end.rsplit([' ', '/']).next() == Some(name);
-        let row = VALUES
-            .iter()
-            .find(|(runbooks, end, _)| text.ends_with(end) && is_whole(end) && runbooks.split(' ').any(is_named));
-        let label = |name: &str| self.labels.get(name).map(String::as_str).filter(|value| !value.is_empty());
+        let row = VALUES.iter().find(|(runbooks, end, _)| {
+            text.ends_with(end) && is_whole(end) && runbooks.split(' ').any(is_named)
+        });
+        let label = |name: &str| {
+            self.labels
+                .get(name)
+                .map(String::as_str)
+                .filter(|value| !value.is_empty())
+        };
         let data = |kind: &str| label("data").filter(|_| label("type") == Some(kind));
         match row?.2 {
             Label(name) => label(name),
             Namespace => label("exported_namespace").or(label("namespace")),
             Host => label("instance").map(crate::names::without_port),
             Guid => self.guid(label("pool")?),
-            Member => self.action.split_once("`microk8s remove-node ")?.1.split(' ').next(),
+            Member => self
+                .action
+                .split_once("`microk8s remove-node ")?
+                .1
+                .split(' ')
+                .next(),
             Dataset => data("dataset"),
-            Claim(part) => data("claim")?.split_once('/').map(|(namespace, name)| [namespace, name][part]),
+            Claim(part) => data("claim")?
+                .split_once('/')
+                .map(|(namespace, name)| [namespace, name][part]),
         }
     }
 
-    /// A `zpool` command of a runbook for a whole new disk, changed to the partition or mapped device that the alert has for its pool.
+    /// A `zpool` command of a runbook for a whole new disk, changed to the partition or mapped
+    /// device that the alert has for its pool.
     pub(super) fn with_new_device(self, line: &str) -> Option<String> {
         const WHOLE: &str = "/dev/disk/by-id/NEW";
-        let pool = self.labels.get("pool").filter(|_| line.trim_start().starts_with("zpool "))?;
-        let is_of_pool =
-            |command: &&str| command.contains(&format!(" {pool} ")) || command.contains(&format!(" '{pool}' "));
+        let pool = self
+            .labels
+            .get("pool")
+            .filter(|_| line.trim_start().starts_with("zpool "))?;
+        let is_of_pool = |command: &&str| {
+            command.contains(&format!(" {pool} ")) || command.contains(&format!(" '{pool}' "))
+        };
         let is_part = |new: &&str| {
             let number = new.strip_prefix("/dev/disk/by-id/NEW-part");
-            *new == "/dev/mapper/NEW" || number.is_some_and(|number| number == "N" || number.parse::<u8>().is_ok())
+            *new == "/dev/mapper/NEW"
+                || number.is_some_and(|number| number == "N" || number.parse::<u8>().is_ok())
         };
         let commands = self.action.split('`').skip(1).step_by(2).filter(is_of_pool);
-        Some(line.replace(WHOLE, commands.filter_map(|command| command.rsplit(' ').next()).find(is_part)?))
+        Some(
+            line.replace(
+                WHOLE,
+                commands
+                    .filter_map(|command| command.rsplit(' ').next())
+                    .find(is_part)?,
+            ),
+        )
     }
 
-    /// The disk in commands such as `zpool replace tank 9184716305528843071 NEW`, if all name the same.
+    /// The disk in commands such as `zpool replace tank 9184716305528843071 NEW`, if all name the
+    /// same.
     fn guid(self, pool: &str) -> Option<&'a str> {
         let guid = |command: &'a str| match command.split(' ').collect::<Vec<_>>()[..] {
-            ["zpool", "replace" | "online" | "clear" | "remove", named, guid, ..] if named == pool => {
-                Some(guid).filter(|guid| guid.parse::<u64>().is_ok())
-            }
+            [
+                "zpool",
+                "replace" | "online" | "clear" | "remove",
+                named,
+                guid,
+                ..,
+            ] if named == pool => Some(guid).filter(|guid| guid.parse::<u64>().is_ok()),
             _ => None,
         };
         let mut guids = self.action.split('`').skip(1).step_by(2).filter_map(guid);
@@ -118,5 +172,7 @@ impl<'a> Values<'a> {
 
 #[cfg(test)]
 pub(super) fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    VALUES.iter().flat_map(|(runbooks, end, _)| runbooks.split(' ').map(move |runbook| (runbook, *end)))
+    VALUES
+        .iter()
+        .flat_map(|(runbooks, end, _)| runbooks.split(' ').map(move |runbook| (runbook, *end)))
 }

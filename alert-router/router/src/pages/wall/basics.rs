@@ -1,4 +1,5 @@
-//! The system disk, memory, load and network traffic on the tile of a host. Alerts give the tile its colour.
+//! The system disk, memory, load and network traffic on the tile of a host. Alerts give the tile
+//! its colour.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,8 @@ use super::numbers::KNOWN_FOR;
 use super::tile::{Kind, Tile};
 use crate::api::prometheus::Series;
 
-/// The name of each number, its query for the host role or else node_exporter, and the series that an alert misses when it is gone.
+/// The name of each number, its query for the host role or else node_exporter, and the series that
+/// an alert misses when it is gone.
 const NUMBERS: [(&str, &str, Option<&str>); 4] = [
     (
         "disk",
@@ -32,8 +34,9 @@ const NUMBERS: [(&str, &str, Option<&str>); 4] = [
 /// One series for each host and number, with its name in the label `number`.
 pub(super) fn query() -> String {
     let part = |(name, now, known): (&str, &str, Option<&str>)| {
-        let missed =
-            known.map(|known| format!(" or NaN * group by (instance) (last_over_time({known}[{KNOWN_FOR}s]))"));
+        let missed = known.map(|known| {
+            format!(" or NaN * group by (instance) (last_over_time({known}[{KNOWN_FOR}s]))")
+        });
         format!(
             "label_replace(max by (instance) ({now}){}, \"number\", \"{name}\", \"\", \"\")",
             missed.unwrap_or_default()
@@ -50,12 +53,23 @@ impl Basics {
     /// From the response to [`query`].
     pub(super) fn of(response: &[Series]) -> Basics {
         let mut basics = Basics::default();
-        for Series { metric, value: (_, value) } in response {
-            if let (Some((host, _)), Some(name), Ok(value)) =
-                (Kind::Host.place(metric), metric.get("number"), value.parse())
-            {
+        for Series {
+            metric,
+            value: (_, value),
+        } in response
+        {
+            if let (Some((host, _)), Some(name), Ok(value)) = (
+                Kind::Host.place(metric),
+                metric.get("number"),
+                value.parse(),
+            ) {
                 // Two ports of one host are one tile.
-                let kept = basics.0.entry(host).or_default().entry(name.clone()).or_insert(value);
+                let kept = basics
+                    .0
+                    .entry(host)
+                    .or_default()
+                    .entry(name.clone())
+                    .or_insert(value);
                 *kept = kept.max(value);
             }
         }
@@ -63,21 +77,29 @@ impl Basics {
     }
 
     fn numbers(&self, tile: &Tile) -> Option<&BTreeMap<String, f64>> {
-        self.0.get(&tile.name).filter(|_| tile.kind == Kind::Host && !tile.is_down())
+        self.0
+            .get(&tile.name)
+            .filter(|_| tile.kind == Kind::Host && !tile.is_down())
     }
 
     pub(super) fn lacks_a_number(&self, tile: &Tile) -> bool {
-        self.numbers(tile).is_some_and(|numbers| numbers.values().any(|value| !value.is_finite()))
+        self.numbers(tile)
+            .is_some_and(|numbers| numbers.values().any(|value| !value.is_finite()))
     }
 
     pub(super) fn words(&self, tile: &Tile) -> Vec<String> {
-        let Some(numbers) = self.numbers(tile) else { return Vec::new() };
+        let Some(numbers) = self.numbers(tile) else {
+            return Vec::new();
+        };
         let words = |name: &str, value: f64| match name {
             _ if !value.is_finite() => format!("{name} unknown"),
             "load" => format!("load {value:.1}"),
             "network" => format!("net {:.0}\u{a0}MB/s", value / 1e6),
             _ => format!("{name} {:.0}\u{a0}%", value * 100.0),
         };
-        NUMBERS.iter().filter_map(|(name, ..)| Some(words(name, *numbers.get(*name)?))).collect()
+        NUMBERS
+            .iter()
+            .filter_map(|(name, ..)| Some(words(name, *numbers.get(*name)?)))
+            .collect()
     }
 }

@@ -1,7 +1,9 @@
-//! The page `/wall`, for a small display that nobody touches: all alerts, and the numbers that matter.
+//! The page `/wall`, for a small display that nobody touches: all alerts, and the numbers that
+//! matter.
 //!
-//! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`] asks, and [`view`]
-//! makes the HTML. The script of the page keeps the clock and replaces the part that changes.
+//! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`]
+//! asks, and [`view`] makes the HTML. The script of the page keeps the clock and replaces the part
+//! that changes.
 
 mod basics;
 mod judge;
@@ -46,7 +48,11 @@ static POLICY: LazyLock<String> = LazyLock::new(|| {
 
 /// `/wall` is the page, `/wall?part=1` the part of it that changes.
 #[must_use]
-pub fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, prometheus: &Arc<Option<Prometheus>>) -> Route {
+pub fn route(
+    shared: &Arc<Shared>,
+    secrets: &Arc<Secrets>,
+    prometheus: &Arc<Option<Prometheus>>,
+) -> Route {
     let (shared, secrets, prometheus) = (shared.clone(), secrets.clone(), prometheus.clone());
     Route::get("/wall", move |request| {
         let (shared, secrets, prometheus) = (shared.clone(), secrets.clone(), prometheus.clone());
@@ -56,7 +62,11 @@ pub fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, prometheus: &Arc<Opti
                 None => (Numbers::default(), Details::default()),
             };
             let part = secrets.scrub(&view::render_with(look(&shared, numbers), details));
-            answer(if request.head.query("part").is_some() { part } else { Page { part: &part }.to_string() })
+            answer(if request.head.query("part").is_some() {
+                part
+            } else {
+                Page { part: &part }.to_string()
+            })
         }
     })
 }
@@ -73,8 +83,18 @@ fn look(shared: &Shared, numbers: Numbers) -> View {
     let delivery = status::problems(shared);
     let engine = shared.engine();
     let (alerts, now) = (engine.firing_groups(), shared.clock.now());
-    let maintenance = engine.maintenance(now).map(|(host, until)| (host.to_owned(), until)).collect();
-    View { alerts, delivery, maintenance, numbers: numbers.problem, tiles: numbers.tiles, now }
+    let maintenance = engine
+        .maintenance(now)
+        .map(|(host, until)| (host.to_owned(), until))
+        .collect();
+    View {
+        alerts,
+        delivery,
+        maintenance,
+        numbers: numbers.problem,
+        tiles: numbers.tiles,
+        now,
+    }
 }
 
 #[derive(Template)]

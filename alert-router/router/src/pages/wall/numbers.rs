@@ -8,11 +8,13 @@ pub(super) struct Query {
     pub(super) fact: Fact,
     /// The numbers.
     now: &'static str,
-    /// The series of which one per tile must exist; `None` for a count that is only there if it is bad news.
+    /// The series of which one per tile must exist; `None` for a count that is only there if it is
+    /// bad news.
     known: Option<&'static str>,
 }
 
-/// For how many seconds a number is missed after it has disappeared: long enough that somebody sees in the morning what happened at night.
+/// For how many seconds a number is missed after it has disappeared: long enough that somebody sees
+/// in the morning what happened at night.
 pub(super) const KNOWN_FOR: u32 = 12 * 3600;
 
 pub(super) const QUERIES: [Query; 14] = [
@@ -61,7 +63,8 @@ pub(super) const QUERIES: [Query; 14] = [
               + on (job, instance) increase(rpi_throttle_events_total{condition=\"under_voltage\"}[10m]))",
         known: Some("rpi_throttle_active{condition=\"under_voltage\"}"),
     },
-    // The state is there without `/dev/zfs`, and a pool is expected for longer than its numbers are missed.
+    // The state is there without `/dev/zfs`, and a pool is expected for longer than its numbers are
+    // missed.
     Query {
         kind: Kind::Pool,
         fact: Fact::NotOnline,
@@ -136,9 +139,15 @@ impl Kind {
 
 impl Query {
     pub(super) fn text(&self) -> String {
-        let Query { kind, now, known, .. } = self;
-        let Some(known) = known else { return (*now).to_owned() };
+        let Query {
+            kind, now, known, ..
+        } = self;
+        let Some(known) = known else {
+            return (*now).to_owned();
+        };
         let (labels, forgotten) = (kind.labels(), kind.forgotten());
-        format!("{now} or on ({labels}) NaN * group by ({labels}) (last_over_time({known}[{KNOWN_FOR}s]){forgotten})")
+        format!(
+            "{now} or on ({labels}) NaN * group by ({labels}) (last_over_time({known}[{KNOWN_FOR}s]){forgotten})"
+        )
     }
 }

@@ -19,8 +19,7 @@ const DEADLINE: Duration = Duration::from_secs(4);
 const LIMIT_BYTES: usize = 2 << 20;
 
 /// The alert Watchdog always fires, so without it no other alert can be there.
-const NO_RULES: &str =
-    "Prometheus has just started, or the alert rules are not loaded, cannot fire or are older than 0.3.0.";
+const NO_RULES: &str = "Prometheus has just started, or the alert rules are not loaded, cannot fire or are older than 0.3.0.";
 
 /// What Prometheus said last.
 #[derive(Clone, Debug, Default)]
@@ -56,9 +55,20 @@ impl Prometheus {
         config.prometheus.as_deref().map(server).transpose()
     }
 
-    fn with_access(url: &str, access: &Access, credentials: &Credentials) -> Result<Prometheus, Error> {
-        let limits = Settings { body_limit: LIMIT_BYTES, deadline: DEADLINE, ..Settings::default() };
-        Ok(Prometheus { api: Api::new(url, access, credentials, limits)?, last: Mutex::default() })
+    fn with_access(
+        url: &str,
+        access: &Access,
+        credentials: &Credentials,
+    ) -> Result<Prometheus, Error> {
+        let limits = Settings {
+            body_limit: LIMIT_BYTES,
+            deadline: DEADLINE,
+            ..Settings::default()
+        };
+        Ok(Prometheus {
+            api: Api::new(url, access, credentials, limits)?,
+            last: Mutex::default(),
+        })
     }
 
     /// The server, for other queries.
@@ -79,10 +89,22 @@ impl Prometheus {
         {
             return numbers.clone();
         }
-        let answer = timeout(DEADLINE, self.ask()).await.unwrap_or_else(|_| Err("timeout".into()));
+        let answer = timeout(DEADLINE, self.ask())
+            .await
+            .unwrap_or_else(|_| Err("timeout".into()));
         let numbers = answer.unwrap_or_else(|reason| {
-            let tiles = last.iter().flat_map(|(_, (numbers, _))| &numbers.tiles).map(Tile::unknown).collect();
-            (Numbers { tiles, problem: Some(format!("Prometheus cannot be reached ({reason}).")) }, Details::default())
+            let tiles = last
+                .iter()
+                .flat_map(|(_, (numbers, _))| &numbers.tiles)
+                .map(Tile::unknown)
+                .collect();
+            (
+                Numbers {
+                    tiles,
+                    problem: Some(format!("Prometheus cannot be reached ({reason}).")),
+                },
+                Details::default(),
+            )
         });
         *last = Some((Instant::now(), numbers.clone()));
         numbers

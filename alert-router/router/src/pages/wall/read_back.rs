@@ -16,14 +16,27 @@ pub(super) struct ReadBack(BTreeMap<(String, String), f64>);
 impl ReadBack {
     /// From the response to [`QUERY`].
     pub(super) fn of(response: &[Series]) -> ReadBack {
-        let age = |Series { metric, value: (now, time) }: &Series| {
+        let age = |Series {
+                       metric,
+                       value: (now, time),
+                   }: &Series| {
             let time: f64 = time.parse().ok()?;
-            Some((Kind::Backup.place(metric)?, if time > 0.0 { (now - time).max(0.0) } else { f64::INFINITY }))
+            Some((
+                Kind::Backup.place(metric)?,
+                if time > 0.0 {
+                    (now - time).max(0.0)
+                } else {
+                    f64::INFINITY
+                },
+            ))
         };
         ReadBack(response.iter().filter_map(age).collect())
     }
 
     pub(super) fn age(&self, tile: &Tile) -> Option<f64> {
-        self.0.get(&(tile.name.clone(), tile.host.clone())).copied().filter(|_| tile.kind == Kind::Backup)
+        self.0
+            .get(&(tile.name.clone(), tile.host.clone()))
+            .copied()
+            .filter(|_| tile.kind == Kind::Backup)
     }
 }

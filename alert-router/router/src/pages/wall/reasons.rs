@@ -26,12 +26,20 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup]) -> Vec<Reason> {
     alerts.sort_by_key(|alert| (std::cmp::Reverse(alert.state), alert.is_pending));
     let mut reasons: Vec<Reason> = Vec::new();
     for alert in alerts {
-        let group = groups.iter().find(|group| !alert.is_pending && contains(group, &alert.labels));
+        let group = groups
+            .iter()
+            .find(|group| !alert.is_pending && contains(group, &alert.labels));
         let name = || spaced(alert.labels.get("alertname").map_or("", String::as_str));
-        let words: String =
-            group.map_or_else(name, clause).chars().filter(|letter| !letter.is_control()).take(LONGEST).collect();
-        let reason =
-            Reason { words: words + if alert.is_pending { " (pending)" } else { "" }, path: group.map(page_path) };
+        let words: String = group
+            .map_or_else(name, clause)
+            .chars()
+            .filter(|letter| !letter.is_control())
+            .take(LONGEST)
+            .collect();
+        let reason = Reason {
+            words: words + if alert.is_pending { " (pending)" } else { "" },
+            path: group.map(page_path),
+        };
         if !reason.words.is_empty() && !reasons.contains(&reason) {
             reasons.push(reason);
         }
@@ -43,7 +51,8 @@ pub(super) fn of(tile: &Tile, groups: &[FiringGroup]) -> Vec<Reason> {
     reasons
 }
 
-/// Whether a group is about just this kind of alert, in the same place. Its alerts may have further labels from Prometheus.
+/// Whether a group is about just this kind of alert, in the same place. Its alerts may have further
+/// labels from Prometheus.
 fn contains(group: &FiringGroup, alert: &Labels) -> bool {
     let agrees = |(name, value): (&String, &String)| {
         name == "severity" || group.shared_labels.get(name).is_none_or(|own| own == value)
@@ -55,14 +64,24 @@ fn contains(group: &FiringGroup, alert: &Labels) -> bool {
 fn clause(group: &FiringGroup) -> String {
     let line = without_mark(group);
     let text = line.split_once(": ").map_or(line, |(_, text)| text);
-    let end = [", ", ". ", " (", ": "].iter().filter_map(|end| text.find(end)).min();
+    let end = [", ", ". ", " (", ": "]
+        .iter()
+        .filter_map(|end| text.find(end))
+        .min();
     text[..end.unwrap_or(text.len())].to_owned()
 }
 
 /// `node swap on`, of `NodeSwapOn`.
 fn spaced(name: &str) -> String {
     let after = |(before, letter): (char, char)| {
-        (before.is_lowercase() && letter.is_uppercase()).then_some(' ').into_iter().chain(letter.to_lowercase())
+        (before.is_lowercase() && letter.is_uppercase())
+            .then_some(' ')
+            .into_iter()
+            .chain(letter.to_lowercase())
     };
-    std::iter::once(' ').chain(name.chars()).zip(name.chars()).flat_map(after).collect()
+    std::iter::once(' ')
+        .chain(name.chars())
+        .zip(name.chars())
+        .flat_map(after)
+        .collect()
 }

@@ -18,8 +18,16 @@ use super::{POLICY, Page};
 use crate::time::formatted;
 
 /// The labels that choose a tile or its state.
-const LABELS: &[&str] =
-    &["instance", "pool", "cluster", "target", "severity", "alertstate", "alertname", "alert_state"];
+const LABELS: &[&str] = &[
+    "instance",
+    "pool",
+    "cluster",
+    "target",
+    "severity",
+    "alertstate",
+    "alertname",
+    "alert_state",
+];
 const NOW: Timestamp = Timestamp::from_secs(1_790_000_000);
 
 /// Responses to all queries, in their order, as Prometheus gives them.
@@ -28,12 +36,19 @@ fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
     let usb = json!({"instance": "odin:19134", "pool": "usb"});
     let watchdog = json!({"alertname": "Watchdog", "alertstate": "firing", "severity": "info"});
     let proof = json!({"alertname": "Watchdog", "alert_state": "fault", "severity": "info"});
-    let alerts = alerts.iter().cloned().chain([proof, watchdog]).map(|labels| (labels, "1"));
+    let alerts = alerts
+        .iter()
+        .cloned()
+        .chain([proof, watchdog])
+        .map(|labels| (labels, "1"));
     let responses = [
         vec![(tank.clone(), "2"), (usb.clone(), "NaN")],
         vec![(tank, "0.6149"), (usb, "NaN")],
         vec![(json!({"cluster": "microk8s"}), "1")],
-        vec![(json!({"instance": "odin:19134", "target": "photos"}), "33300.5")],
+        vec![(
+            json!({"instance": "odin:19134", "target": "photos"}),
+            "33300.5",
+        )],
         vec![
             (json!({"instance": "pi-1:19134"}), "0"),
             (json!({"instance": "pi-1:19193"}), "1"),
@@ -48,7 +63,10 @@ fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
     responses.push(alerts.collect());
     let series = |(metric, value): (Value, &str)| json!({"metric": metric, "value": [1_790_000_000.123, value]});
     let response = |series: Vec<Value>| serde_json::from_value(Value::Array(series)).unwrap();
-    responses.into_iter().map(|one| response(one.into_iter().map(series).collect())).collect()
+    responses
+        .into_iter()
+        .map(|one| response(one.into_iter().map(series).collect()))
+        .collect()
 }
 
 fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
@@ -58,7 +76,9 @@ fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
         line: line.to_owned(),
         since: Timestamp(NOW.0 - 1000 * 60 * i64::try_from(number).unwrap()),
         action: Some("Replace it: `zpool replace tank 0003 NEW`. Do not restart <odin>.".into()),
-        runbook_url: Some("https://github.com/a/b/blob/main/rules/runbooks/ZfsPoolDegraded.md".into()),
+        runbook_url: Some(
+            "https://github.com/a/b/blob/main/rules/runbooks/ZfsPoolDegraded.md".into(),
+        ),
         maintenance_until: None,
         episode: 1,
         acknowledged: false,
@@ -73,7 +93,14 @@ fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
 }
 
 fn view(alerts: Vec<FiringGroup>, tiles: Vec<Tile>) -> View {
-    View { alerts, delivery: Vec::new(), maintenance: Vec::new(), numbers: None, tiles, now: NOW }
+    View {
+        alerts,
+        delivery: Vec::new(),
+        maintenance: Vec::new(),
+        numbers: None,
+        tiles,
+        now: NOW,
+    }
 }
 
 fn state(tiles: &[Tile], name: &str) -> State {
@@ -86,7 +113,10 @@ fn a_tile_has_the_state_of_its_alerts() {
     assert!(has_rules);
     let names = ["tank", "usb", "microk8s", "photos", "pi-1", "pi-2"];
     let (ok, unknown) = (State::Ok, State::Unknown);
-    assert_eq!(names.map(|name| state(&calm, name)), [ok, unknown, ok, ok, unknown, ok]);
+    assert_eq!(
+        names.map(|name| state(&calm, name)),
+        [ok, unknown, ok, ok, unknown, ok]
+    );
 
     let (bad, _) = tiles(&recorded(&[
         json!({"alertstate": "firing", "severity": "critical", "instance": "odin:19134", "pool": "tank"}),
@@ -95,20 +125,37 @@ fn a_tile_has_the_state_of_its_alerts() {
         json!({"alertstate": "firing", "severity": "info", "instance": "odin:19134", "target": "photos"}),
     ]));
     let (critical, warning) = (State::Critical, State::Warning);
-    assert_eq!(names.map(|name| state(&bad, name)), [critical, unknown, warning, ok, unknown, warning]);
+    assert_eq!(
+        names.map(|name| state(&bad, name)),
+        [critical, unknown, warning, ok, unknown, warning]
+    );
     assert_eq!(bad[0].name, "tank");
 }
 
-/// The state and the page of the tile `name`, if the queries with these parts have these values, and these alerts fire.
+/// The state and the page of the tile `name`, if the queries with these parts have these values,
+/// and these alerts fire.
 fn with_counts(name: &str, counts: &[(&str, &str)], alerts: &[Value]) -> Option<(State, String)> {
     let mut responses = recorded(alerts);
     for (part, value) in counts {
-        let metric = serde_json::from_value(json!({"instance": "odin:19134", "target": "photos"})).unwrap();
-        let at = queries().iter().position(|query| query.contains(part)).unwrap();
-        responses[at].push(Series { metric, value: (9000.0, (*value).to_owned()) });
+        let metric =
+            serde_json::from_value(json!({"instance": "odin:19134", "target": "photos"})).unwrap();
+        let at = queries()
+            .iter()
+            .position(|query| query.contains(part))
+            .unwrap();
+        responses[at].push(Series {
+            metric,
+            value: (9000.0, (*value).to_owned()),
+        });
     }
-    let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == name)?;
-    Some((tile.state, render_with(view(Vec::new(), vec![tile]), details(&responses)).replace('\u{a0}', " ")))
+    let tile = tiles(&responses)
+        .0
+        .into_iter()
+        .find(|tile| tile.name == name)?;
+    Some((
+        tile.state,
+        render_with(view(Vec::new(), vec![tile]), details(&responses)).replace('\u{a0}', " "),
+    ))
 }
 
 #[test]
@@ -117,9 +164,21 @@ fn the_coverage_is_green_only_if_everything_is_seen_covered() {
     let covered = ("\"covered\"", "27");
     for (counts, expected, words) in [
         (&[covered][..], State::Ok, "27 backed up"),
-        (&[covered, ("none|dropped", "5"), ("unknown|new", "2")], State::Warning, "5 not backed up"),
-        (&[covered, ("unknown|new", "2")], State::Unknown, "2 unknown"),
-        (&[covered, ("claims|datasets", "1")], State::Unknown, "list unreadable"),
+        (
+            &[covered, ("none|dropped", "5"), ("unknown|new", "2")],
+            State::Warning,
+            "5 not backed up",
+        ),
+        (
+            &[covered, ("unknown|new", "2")],
+            State::Unknown,
+            "2 unknown",
+        ),
+        (
+            &[covered, ("claims|datasets", "1")],
+            State::Unknown,
+            "list unreadable",
+        ),
         (&[(covered.0, "NaN")], State::Unknown, ">unknown<"),
     ] {
         let (state, page) = with_counts("coverage", counts, &[]).unwrap();
@@ -128,13 +187,17 @@ fn the_coverage_is_green_only_if_everything_is_seen_covered() {
     let dropped = [json!({
         "alertstate": "firing", "severity": "warning", "instance": "odin:19134", "target": "photos", "type": "claim"
     })];
-    let states = ["coverage", "photos"].map(|name| with_counts(name, &[covered], &dropped).unwrap().0);
+    let states =
+        ["coverage", "photos"].map(|name| with_counts(name, &[covered], &dropped).unwrap().0);
     assert_eq!(states, [State::Warning, State::Ok]);
 }
 
 #[test]
 fn a_backup_that_is_in_time_is_not_green_if_something_is_missing_in_it() {
-    for (part, words) in [("backup_part_state", "2 parts missing"), ("backup_last_attempt", "last backup not good")] {
+    for (part, words) in [
+        ("backup_part_state", "2 parts missing"),
+        ("backup_last_attempt", "last backup not good"),
+    ] {
         let (state, page) = with_counts("photos", &[(part, "2")], &[]).unwrap();
         assert!(state == State::Warning && page.contains(words), "{page}");
     }
@@ -146,20 +209,35 @@ fn a_backup_says_when_it_was_read_back() {
         let (state, page) = with_counts("photos", &[("backup_read_back", time)], &[]).unwrap();
         assert!(state == State::Ok && page.contains(words), "{page}");
     }
-    assert!(!with_counts("photos", &[], &[]).unwrap().1.contains("read back"));
+    assert!(
+        !with_counts("photos", &[], &[])
+            .unwrap()
+            .1
+            .contains("read back")
+    );
 }
 
-/// The tiles with series of the alert rules that remember a fault, which was last seen so many minutes ago.
+/// The tiles with series of the alert rules that remember a fault, which was last seen so many
+/// minutes ago.
 fn with_fault(labels: &Value, alert_state: &str, fires: bool, minutes: i64) -> Vec<Tile> {
     let series = |further: Value, value: i64| {
         let mut metric: Labels = serde_json::from_value(labels.clone()).unwrap();
         metric.extend(serde_json::from_value::<Labels>(further).unwrap());
-        Series { metric, value: (1_790_000_000.0, value.to_string()) }
+        Series {
+            metric,
+            value: (1_790_000_000.0, value.to_string()),
+        }
     };
     let mut responses = recorded(&[]);
     let alerts = responses.last_mut().unwrap();
-    alerts.push(series(json!({"alert_state": alert_state, "alert_id": "a", "alert_group": "b"}), 1));
-    alerts.push(series(json!({"alert_id": "a", "alert_group": "b"}), NOW.secs() - minutes * 60));
+    alerts.push(series(
+        json!({"alert_state": alert_state, "alert_id": "a", "alert_group": "b"}),
+        1,
+    ));
+    alerts.push(series(
+        json!({"alert_id": "a", "alert_group": "b"}),
+        NOW.secs() - minutes * 60,
+    ));
     alerts.extend(fires.then(|| series(json!({"alertstate": "firing"}), 1)));
     tiles(&responses).0
 }
@@ -175,40 +253,80 @@ fn a_tile_follows_the_recorded_state_of_a_fault() {
         ("no_data", true, 13 * 60, State::Ok),
         ("healthy", false, 0, State::Ok),
     ] {
-        assert_eq!(state(&with_fault(&tank, alert_state, fires, minutes), "tank"), expected, "{alert_state} {fires}");
+        assert_eq!(
+            state(&with_fault(&tank, alert_state, fires, minutes), "tank"),
+            expected,
+            "{alert_state} {fires}"
+        );
     }
     let page = render(view(Vec::new(), with_fault(&tank, "no_data", true, 10)));
-    assert!(page.contains(&format!("no data since {}", formatted(NOW.0 - 600_000, "%H:%M"))), "{page}");
+    assert!(
+        page.contains(&format!(
+            "no data since {}",
+            formatted(NOW.0 - 600_000, "%H:%M")
+        )),
+        "{page}"
+    );
 }
 
 #[test]
 fn a_yellow_tile_says_why() {
-    let fault =
-        |name, host, state| json!({"alertname": name, "alertstate": state, "severity": "warning", "instance": host});
-    let faults = [fault("NodeSwapOn", "pi-2", "firing"), fault("PiHot", "pi-2", "pending")];
+    let fault = |name, host, state| json!({"alertname": name, "alertstate": state, "severity": "warning", "instance": host});
+    let faults = [
+        fault("NodeSwapOn", "pi-2", "firing"),
+        fault("PiHot", "pi-2", "pending"),
+    ];
     let why = |host: &str| {
-        let mut swap = alert(7, Severity::Warning, "pi-2: swap is on again (zram0). Turn it off");
-        swap.shared_labels =
-            Labels::from([("alertname".into(), "NodeSwapOn".into()), ("instance".into(), host.into())]);
+        let mut swap = alert(
+            7,
+            Severity::Warning,
+            "pi-2: swap is on again (zram0). Turn it off",
+        );
+        swap.shared_labels = Labels::from([
+            ("alertname".into(), "NodeSwapOn".into()),
+            ("instance".into(), host.into()),
+        ]);
         let page = render(view(vec![swap], tiles(&recorded(&faults)).0));
-        page.split("<p class=\"why\">").nth(1).and_then(|rest| rest.split("</p>").next()).unwrap_or_default().to_owned()
+        page.split("<p class=\"why\">")
+            .nth(1)
+            .and_then(|rest| rest.split("</p>").next())
+            .unwrap_or_default()
+            .to_owned()
     };
-    assert!(why("pi-2").ends_with("?from=wall\">swap is on again</a><span>pi hot (pending)</span>"), "{}", why("pi-2"));
-    assert_eq!(why("pi-1"), "<span>node swap on</span><span>pi hot (pending)</span>");
+    assert!(
+        why("pi-2").ends_with("?from=wall\">swap is on again</a><span>pi hot (pending)</span>"),
+        "{}",
+        why("pi-2")
+    );
+    assert_eq!(
+        why("pi-1"),
+        "<span>node swap on</span><span>pi hot (pending)</span>"
+    );
 }
 
 #[test]
 fn a_shipped_alert_without_a_tile_is_not_overlooked() {
-    let fired = |name: &str| with_fault(&json!({"alertname": name, "severity": "warning"}), "fault", true, 0);
+    let fired = |name: &str| {
+        with_fault(
+            &json!({"alertname": name, "severity": "warning"}),
+            "fault",
+            true,
+            0,
+        )
+    };
     assert!(render(view(Vec::new(), fired("ExporterDown"))).contains("Look at ExporterDown"));
     assert_eq!(fired("KubeQuotaAlmostFull").len(), 6);
 }
 
 #[test]
 fn bad_news_is_not_green_if_only_the_rules_of_another_project_are_loaded() {
-    for (query, value, name) in
-        [(0, "-1", "tank"), (2, "-1", "microk8s"), (3, "-5", "photos"), (6, "2", "pi-2"), (7, "1", "tank")]
-    {
+    for (query, value, name) in [
+        (0, "-1", "tank"),
+        (2, "-1", "microk8s"),
+        (3, "-5", "photos"),
+        (6, "2", "pi-2"),
+        (7, "1", "tank"),
+    ] {
         let mut responses = recorded(&[]);
         responses[query][0].value.1 = value.into();
         assert_eq!(state(&tiles(&responses).0, name), State::Warning, "{query}");
@@ -222,13 +340,20 @@ fn nothing_is_green_without_alert_rules() {
     let (tiles, has_rules) = tiles(&responses);
     assert!(!has_rules && tiles.iter().all(|tile| tile.state == State::Unknown));
 
-    let mut responses = recorded(&[json!({"alertname": "Watchdog", "alertstate": "firing", "severity": "none"})]);
+    let mut responses =
+        recorded(&[json!({"alertname": "Watchdog", "alertstate": "firing", "severity": "none"})]);
     responses.last_mut().unwrap().pop();
-    assert!(!super::tiles::tiles(&responses).1, "the Watchdog of another project counts");
+    assert!(
+        !super::tiles::tiles(&responses).1,
+        "the Watchdog of another project counts"
+    );
 
     let mut responses = recorded(&[]);
     responses.last_mut().unwrap().remove(0);
-    assert!(!super::tiles::tiles(&responses).1, "a Watchdog that has not passed the recording rules counts");
+    assert!(
+        !super::tiles::tiles(&responses).1,
+        "a Watchdog that has not passed the recording rules counts"
+    );
 }
 
 #[test]
@@ -242,8 +367,16 @@ fn the_golden_page_is_as_it_was() {
             Severity::Warning,
             "🟠 pi-ui: power supply too weak: 3 voltage drops in 10 min. Check cable and charger",
         ),
-        alert(12, Severity::Critical, "🔴 odin: pool tank DEGRADED, can lose 0 more disks. Replace …0003 now"),
-        alert(4, Severity::Critical, "🔴 <img src=x>: \"hostile\" <script>"),
+        alert(
+            12,
+            Severity::Critical,
+            "🔴 odin: pool tank DEGRADED, can lose 0 more disks. Replace …0003 now",
+        ),
+        alert(
+            4,
+            Severity::Critical,
+            "🔴 <img src=x>: \"hostile\" <script>",
+        ),
         alert(1, Severity::Info, "🔵 odin: an info is not shown"),
     ];
     insta::with_settings!({description => "Generated by `cargo xtask generate`."}, {
@@ -253,16 +386,36 @@ fn the_golden_page_is_as_it_was() {
 
 #[test]
 fn the_title_is_green_only_if_everything_is_known() {
-    let title = |view: View| render(view).split("<span>").nth(1).unwrap().split("</span>").next().unwrap().to_owned();
+    let title = |view: View| {
+        render(view)
+            .split("<span>")
+            .nth(1)
+            .unwrap()
+            .split("</span>")
+            .next()
+            .unwrap()
+            .to_owned()
+    };
     let all = |alerts: &[Value]| tiles(&recorded(alerts)).0;
-    let known = || all(&[]).into_iter().filter(|tile| tile.state == State::Ok).collect::<Vec<_>>();
+    let known = || {
+        all(&[])
+            .into_iter()
+            .filter(|tile| tile.state == State::Ok)
+            .collect::<Vec<_>>()
+    };
     assert_eq!(title(view(Vec::new(), known())), "All is well");
     assert_eq!(title(view(Vec::new(), all(&[]))), "Not everything is known");
-    let silent = View { delivery: vec!["No webhook.".into()], ..view(Vec::new(), known()) };
+    let silent = View {
+        delivery: vec!["No webhook.".into()],
+        ..view(Vec::new(), known())
+    };
     assert_eq!(title(silent), "Alerts may be missing");
     let pending = json!({"alertstate": "pending", "severity": "critical", "cluster": "microk8s"});
     assert_eq!(title(view(Vec::new(), all(&[pending]))), "Look at microk8s");
-    let two = vec![alert(1, Severity::Warning, "🟠 a: b"), alert(2, Severity::Critical, "🔴 a: b")];
+    let two = vec![
+        alert(1, Severity::Warning, "🟠 a: b"),
+        alert(2, Severity::Critical, "🔴 a: b"),
+    ];
     assert_eq!(title(view(two, known())), "1 critical, 1 warning");
 }
 
@@ -277,11 +430,21 @@ fn a_consequence_is_listed_under_its_cause_unless_that_would_hide_it() {
         (critical, Some(NOW), None, "1 critical, 1 unknown<"),
         (Severity::Info, None, None, "1 critical<"),
     ] {
-        let first = FiringGroup { unknown_since: cause_unknown, ..alert(9, cause, "x odin: the cause") };
+        let first = FiringGroup {
+            unknown_since: cause_unknown,
+            ..alert(9, cause, "x odin: the cause")
+        };
         let second = alert(1, critical, "x odin: the consequence");
-        let second = FiringGroup { cause: Some(first.id.clone()), unknown_since: unknown, ..second };
+        let second = FiringGroup {
+            cause: Some(first.id.clone()),
+            unknown_since: unknown,
+            ..second
+        };
         let page = render(view(vec![first, second], Vec::new()));
-        assert!(page.contains(&format!("<span>{title}")) && page.contains("the consequence"), "{title}: {page}");
+        assert!(
+            page.contains(&format!("<span>{title}")) && page.contains("the consequence"),
+            "{title}: {page}"
+        );
     }
 }
 
@@ -289,7 +452,10 @@ fn a_consequence_is_listed_under_its_cause_unless_that_would_hide_it() {
 fn an_alert_says_until_when_a_person_works_on_its_host() {
     let until = |minutes: i64| Some(Timestamp(NOW.0 + minutes * 60_000));
     let shown = |maintenance_until| {
-        let alert = FiringGroup { maintenance_until, ..alert(4, Severity::Critical, "🔴 odin: down") };
+        let alert = FiringGroup {
+            maintenance_until,
+            ..alert(4, Severity::Critical, "🔴 odin: down")
+        };
         render(view(vec![alert], Vec::new()))
     };
     assert!(shown(until(30)).contains("<small>4 min, maintenance until "));
@@ -299,8 +465,13 @@ fn an_alert_says_until_when_a_person_works_on_its_host() {
 #[test]
 fn a_storm_fits_into_a_small_page_that_loads_nothing() {
     let line = format!("🔴 odin: {}", "x".repeat(100));
-    let alerts = (0..200).map(|number| alert(number, Severity::Critical, &line)).collect();
-    let page = Page { part: &render(view(alerts, tiles(&recorded(&[])).0)) }.to_string();
+    let alerts = (0..200)
+        .map(|number| alert(number, Severity::Critical, &line))
+        .collect();
+    let page = Page {
+        part: &render(view(alerts, tiles(&recorded(&[])).0)),
+    }
+    .to_string();
     assert!(page.len() < 100_000, "{} bytes", page.len());
     assert!(page.contains("200 critical") && page.contains("and 150 more"));
     for word in ["url(", "@import", "src=", " style=", " onclick"] {
@@ -332,7 +503,8 @@ proptest! {
     }
 }
 
-/// A Prometheus that answers the first `healthy` requests, then with status 503. Returns its URL and the number of requests.
+/// A Prometheus that answers the first `healthy` requests, then with status 503. Returns its URL
+/// and the number of requests.
 async fn server(healthy: usize) -> (String, Arc<AtomicUsize>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/", listener.local_addr().unwrap());
@@ -348,9 +520,18 @@ async fn server(healthy: usize) -> (String, Arc<AtomicUsize>) {
                 .iter()
                 .map(|series| json!({"metric": series.metric, "value": [series.value.0, series.value.1]}))
                 .collect();
-            let body = json!({"status": "success", "data": {"resultType": "vector", "result": result}}).to_string();
-            let status = if number < healthy { "200 OK" } else { "503 Service Unavailable" };
-            let head = format!("HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {}\r\n\r\n", body.len());
+            let body =
+                json!({"status": "success", "data": {"resultType": "vector", "result": result}})
+                    .to_string();
+            let status = if number < healthy {
+                "200 OK"
+            } else {
+                "503 Service Unavailable"
+            };
+            let head = format!(
+                "HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {}\r\n\r\n",
+                body.len()
+            );
             stream.write_all((head + &body).as_bytes()).await.unwrap();
         }
     });
@@ -364,29 +545,54 @@ async fn numbers_are_shared_and_unknown_after_a_failure() {
     let first = prometheus.numbers().await;
     assert_eq!((first.problem, first.tiles.len()), (None, 6));
     prometheus.numbers().await;
-    assert_eq!(asked.load(Ordering::SeqCst), queries().len(), "one answer serves all viewers");
+    assert_eq!(
+        asked.load(Ordering::SeqCst),
+        queries().len(),
+        "one answer serves all viewers"
+    );
 
     tokio::time::pause();
     tokio::time::advance(Duration::from_secs(20)).await;
     tokio::time::resume();
     let later = prometheus.numbers().await;
-    assert_eq!(later.problem.as_deref(), Some("Prometheus cannot be reached (status 503)."));
+    assert_eq!(
+        later.problem.as_deref(),
+        Some("Prometheus cannot be reached (status 503).")
+    );
     assert_eq!(later.tiles.len(), 6);
     for tile in later.tiles {
-        assert!(tile.state == State::Unknown && tile.facts.values().all(|value| value.is_nan()), "{tile:?}");
+        assert!(
+            tile.state == State::Unknown && tile.facts.values().all(|value| value.is_nan()),
+            "{tile:?}"
+        );
     }
 }
 
 #[test]
 fn a_host_shows_its_basics_and_is_not_green_without_its_disk() {
-    for (disk, words, state) in [("0.452", "disk 45\u{a0}%", State::Ok), ("NaN", "disk unknown", State::Unknown)] {
+    for (disk, words, state) in [
+        ("0.452", "disk 45\u{a0}%", State::Ok),
+        ("NaN", "disk unknown", State::Unknown),
+    ] {
         let mut responses = recorded(&[]);
-        let numbers = [("disk", disk), ("RAM", "0.3"), ("load", "1.26"), ("network", "2600000")];
+        let numbers = [
+            ("disk", disk),
+            ("RAM", "0.3"),
+            ("load", "1.26"),
+            ("network", "2600000"),
+        ];
         let series = numbers
             .map(|(name, value)| json!({"metric": {"instance": "pi-2:19134", "number": name}, "value": [0, value]}));
         responses[queries().len() - 2] = serde_json::from_value(json!(series)).unwrap();
-        let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == "pi-2").unwrap();
-        assert_eq!(details(&responses).basics.words(&tile), [words, "RAM 30\u{a0}%", "load 1.3", "net 3\u{a0}MB/s"]);
+        let tile = tiles(&responses)
+            .0
+            .into_iter()
+            .find(|tile| tile.name == "pi-2")
+            .unwrap();
+        assert_eq!(
+            details(&responses).basics.words(&tile),
+            [words, "RAM 30\u{a0}%", "load 1.3", "net 3\u{a0}MB/s"]
+        );
         assert_eq!(tile.state, state);
     }
 }

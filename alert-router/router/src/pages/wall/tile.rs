@@ -124,7 +124,9 @@ impl Fact {
             Fact::Down | Fact::MaybeCovered | Fact::NotListed if value > 0.0 => State::Unknown,
             Fact::Tolerated | Fact::DueIn if value < 0.0 => State::Warning,
             Fact::NotOnline | Fact::WeakPower if value > 0.0 => State::Warning,
-            Fact::PartsMissing | Fact::NewestBad | Fact::NotCovered if value > 0.0 => State::Warning,
+            Fact::PartsMissing | Fact::NewestBad | Fact::NotCovered if value > 0.0 => {
+                State::Warning
+            }
             _ => State::Ok,
         }
     }
@@ -163,6 +165,12 @@ impl Tile {
     #[must_use]
     pub fn unknown(&self) -> Tile {
         let facts = self.facts.keys().map(|fact| (*fact, f64::NAN)).collect();
-        Tile { facts, state: State::Unknown, no_data_since: None, alerts: Vec::new(), ..self.clone() }
+        Tile {
+            facts,
+            state: State::Unknown,
+            no_data_since: None,
+            alerts: Vec::new(),
+            ..self.clone()
+        }
     }
 }

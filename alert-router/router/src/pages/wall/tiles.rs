@@ -1,7 +1,7 @@
 //! Makes the tiles of the wall page from the responses of Prometheus.
 //!
-//! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green only if alerts can fire, all its
-//! numbers are there, and none of them is bad news.
+//! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green
+//! only if alerts can fire, all its numbers are there, and none of them is bad news.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,11 @@ pub fn queries() -> Vec<String> {
     QUERIES
         .iter()
         .map(Query::text)
-        .chain([read_back::QUERY.to_owned(), basics::query(), judge::QUERY.to_owned()])
+        .chain([
+            read_back::QUERY.to_owned(),
+            basics::query(),
+            judge::QUERY.to_owned(),
+        ])
         .collect()
 }
 
@@ -33,30 +37,49 @@ pub(super) struct Details {
 /// From the responses to [`queries`].
 pub(super) fn details(responses: &[Vec<Series>]) -> Details {
     match responses.get(QUERIES.len()..) {
-        Some([read_back, basics, ..]) => Details { read_back: ReadBack::of(read_back), basics: Basics::of(basics) },
+        Some([read_back, basics, ..]) => Details {
+            read_back: ReadBack::of(read_back),
+            basics: Basics::of(basics),
+        },
         _ => Details::default(),
     }
 }
 
-/// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether alerts can fire: the Watchdog has passed
-/// through the recording rules. Without that no tile is green.
+/// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether alerts
+/// can fire: the Watchdog has passed through the recording rules. Without that no tile is green.
 #[must_use]
 pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
     let mut tiles = BTreeMap::new();
     for (query, series) in QUERIES.iter().zip(responses) {
         series.iter().for_each(|one| add(&mut tiles, query, one));
     }
-    let alerts = responses.get(QUERIES.len() + 2).map_or(&[][..], Vec::as_slice);
-    // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our rules.
-    let has = |alert: &Series, label: &str, value: &str| alert.metric.get(label).is_some_and(|found| found == value);
-    let watchdog =
-        || alerts.iter().filter(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"));
+    let alerts = responses
+        .get(QUERIES.len() + 2)
+        .map_or(&[][..], Vec::as_slice);
+    // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our
+    // rules.
+    let has = |alert: &Series, label: &str, value: &str| {
+        alert.metric.get(label).is_some_and(|found| found == value)
+    };
+    let watchdog = || {
+        alerts
+            .iter()
+            .filter(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"))
+    };
     let has_rules = watchdog().any(|alert| has(alert, "alertstate", "firing"))
         && watchdog().any(|alert| has(alert, "alert_state", "fault"));
     let basics = details(responses).basics;
     for tile in tiles.values_mut() {
-        let best = if has_rules && !basics.lacks_a_number(tile) { State::Ok } else { State::Unknown };
-        tile.state = tile.facts.iter().map(|(fact, value)| fact.state(*value)).fold(best, State::max);
+        let best = if has_rules && !basics.lacks_a_number(tile) {
+            State::Ok
+        } else {
+            State::Unknown
+        };
+        tile.state = tile
+            .facts
+            .iter()
+            .map(|(fact, value)| fact.state(*value))
+            .fold(best, State::max);
     }
     judge(&mut tiles, alerts);
     let mut tiles: Vec<Tile> = tiles.into_values().collect();
@@ -65,11 +88,23 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
 }
 
 fn add(tiles: &mut Places, query: &Query, series: &Series) {
-    let (Some(place), Ok(value)) = (query.kind.place(&series.metric), series.value.1.parse::<f64>()) else { return };
+    let (Some(place), Ok(value)) = (
+        query.kind.place(&series.metric),
+        series.value.1.parse::<f64>(),
+    ) else {
+        return;
+    };
     let key = (query.kind, place);
     let tile = tiles.entry(key.clone()).or_insert_with(|| Tile::empty(key));
     let value = if value.is_finite() { value } else { f64::NAN };
     // Two ports of one host are one tile, with the worse number.
-    let worse = if matches!(query.fact, Fact::Tolerated | Fact::DueIn) { f64::min } else { f64::max };
-    tile.facts.entry(query.fact).and_modify(|old| *old = worse(*old, value)).or_insert(value);
+    let worse = if matches!(query.fact, Fact::Tolerated | Fact::DueIn) {
+        f64::min
+    } else {
+        f64::max
+    };
+    tile.facts
+        .entry(query.fact)
+        .and_modify(|old| *old = worse(*old, value))
+        .or_insert(value);
 }

@@ -1,4 +1,5 @@
-//! The changing part of the wall page: its title, a card for each problem, and the tiles. A tap on a card shows what to do.
+//! The changing part of the wall page: its title, a card for each problem, and the tiles. A tap on
+//! a card shows what to do.
 
 use askama::Template;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
@@ -55,11 +56,25 @@ pub(super) fn render_with(mut view: View, details: Details) -> String {
     let groups = std::mem::take(&mut view.alerts);
     let has_problems = groups.iter().any(|group| group.severity > Severity::Info);
     // The router's own line says more about such an alert.
-    view.tiles.retain(|tile| tile.kind != Kind::Alert || !has_problems);
-    let reasons = view.tiles.iter().take(SHOWN).map(|tile| reasons::of(tile, &groups)).collect();
+    view.tiles
+        .retain(|tile| tile.kind != Kind::Alert || !has_problems);
+    let reasons = view
+        .tiles
+        .iter()
+        .take(SHOWN)
+        .map(|tile| reasons::of(tile, &groups))
+        .collect();
     let problems = problems(groups);
     let (state, title) = title(&view, &problems);
-    Part { view, details, problems, reasons, state, title }.to_string()
+    Part {
+        view,
+        details,
+        problems,
+        reasons,
+        state,
+        title,
+    }
+    .to_string()
 }
 
 impl State {
@@ -84,22 +99,44 @@ fn state(alert: &FiringGroup) -> State {
 
 /// The title says the worst thing. The page is green only if everything is known.
 fn title(view: &View, problems: &[Problem]) -> (State, String) {
-    let count = |state: State| problems.iter().filter(|problem| self::state(&problem.cause) == state).count();
-    let counted = [State::Critical, State::Warning, State::Unknown].map(|state| (state, count(state)));
+    let count = |state: State| {
+        problems
+            .iter()
+            .filter(|problem| self::state(&problem.cause) == state)
+            .count()
+    };
+    let counted =
+        [State::Critical, State::Warning, State::Unknown].map(|state| (state, count(state)));
     let words = |(state, count): &(State, usize)| match (state, count) {
         (_, 0) => None,
         (State::Warning, 2..) => Some(format!("{count} warnings")),
         _ => Some(format!("{count} {}", state.word())),
     };
     if let Some((worst, _)) = counted.iter().find(|(_, count)| *count > 0) {
-        return (*worst, counted.iter().filter_map(words).collect::<Vec<_>>().join(", "));
+        return (
+            *worst,
+            counted
+                .iter()
+                .filter_map(words)
+                .collect::<Vec<_>>()
+                .join(", "),
+        );
     }
-    let bad: Vec<&Tile> = view.tiles.iter().filter(|tile| tile.state > State::Unknown).collect();
+    let bad: Vec<&Tile> = view
+        .tiles
+        .iter()
+        .filter(|tile| tile.state > State::Unknown)
+        .collect();
     match bad.as_slice() {
         [one] => (one.state, format!("Look at {}", short(&one.name))),
-        [first, others @ ..] => (first.state, format!("Look at {} and {} more", short(&first.name), others.len())),
+        [first, others @ ..] => (
+            first.state,
+            format!("Look at {} and {} more", short(&first.name), others.len()),
+        ),
         [] if !view.delivery.is_empty() => (State::Unknown, "Alerts may be missing".into()),
-        [] if view.numbers.is_some() || view.tiles.iter().any(|tile| tile.state == State::Unknown) => {
+        [] if view.numbers.is_some()
+            || view.tiles.iter().any(|tile| tile.state == State::Unknown) =>
+        {
             (State::Unknown, "Not everything is known".into())
         }
         [] => (State::Ok, "All is well".into()),
@@ -115,7 +152,9 @@ fn place_and_text(alert: &FiringGroup) -> (Option<String>, String) {
     // The end of a disk's name, such as `…0003`, stays on one line.
     let line = without_mark(alert).replace('…', "…\u{2060}");
     match line.split_once(": ") {
-        Some((place, what)) if place.len() <= LONGEST_NAME => (Some(place.to_owned()), what.to_owned()),
+        Some((place, what)) if place.len() <= LONGEST_NAME => {
+            (Some(place.to_owned()), what.to_owned())
+        }
         _ => (None, line),
     }
 }
@@ -134,9 +173,20 @@ fn words(tile: &Tile, details: &Details) -> Vec<String> {
     if tile.facts.values().all(|value| value.is_nan()) {
         return vec!["unknown".into()];
     }
-    let words: Vec<_> = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value)).collect();
+    let words: Vec<_> = tile
+        .facts
+        .iter()
+        .filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value))
+        .collect();
     if words.is_empty() && small_words(tile, details).is_empty() {
-        vec![if tile.kind == Kind::Pool { "online" } else { "up" }.into()]
+        vec![
+            if tile.kind == Kind::Pool {
+                "online"
+            } else {
+                "up"
+            }
+            .into(),
+        ]
     } else {
         words
     }

@@ -1,13 +1,14 @@
 //! The differences between the router and Alertmanager.
 //!
-//! - An alert of this Alertmanager that fires here, and that it no longer has, is gone. This is certain only while it gets alerts at
-//!   all, which its alert Watchdog shows.
-//! - An alert that it has had for minutes, and that this router does not know, is processed like a webhook.
+//! - An alert of this Alertmanager that fires here, and that it no longer has, is gone. This is
+//!   certain only while it gets alerts at all, which its alert Watchdog shows.
+//! - An alert that it has had for minutes, and that this router does not know, is processed like a
+//!   webhook.
 //! - The same is done if the words of its summary have changed.
 //! - If it has silenced or inhibited all alerts of a group, its message says so.
 //!
-//! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only if the API has listed it, or another
-//! alert of the same sender with the same `externalURL`.
+//! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only
+//! if the API has listed it, or another alert of the same sender with the same `externalURL`.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::net::IpAddr;
@@ -19,11 +20,13 @@ use tokio::time::Instant;
 
 use crate::api::alertmanager::{Alert, Answer, Group};
 
-/// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook about it is on its way any more.
+/// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook
+/// about it is on its way any more.
 const GONE_AFTER: Duration = Duration::from_secs(55);
 /// The same if Prometheus was restarted since the alert began. It may be pending again.
 const GONE_AFTER_RESTART: Duration = Duration::from_secs(15 * 60);
-/// An alert must be unknown for this long. Alertmanager waits for up to five minutes (`group_interval`) before it sends one.
+/// An alert must be unknown for this long. Alertmanager waits for up to five minutes
+/// (`group_interval`) before it sends one.
 const UNSENT_AFTER: Duration = Duration::from_secs(6 * 60);
 /// A part of the name that `setup` and the chart give the receiver.
 const USUAL_RECEIVER: &str = "gjallarhorn";
@@ -38,7 +41,8 @@ pub(super) struct Sender {
     pub(super) alerts: Vec<ReportedAlert>,
     /// Its receivers that have sent to this router.
     pub(super) receivers: Vec<String>,
-    /// The fingerprints of alerts that Alertmanager has, and that have ended here or that a route drops.
+    /// The fingerprints of alerts that Alertmanager has, and that have ended here or that a route
+    /// drops.
     pub(super) ended: BTreeSet<String>,
     /// Its Watchdog alert does not arrive as a webhook every few minutes.
     pub(super) lacks_watchdog: bool,
@@ -79,8 +83,8 @@ pub struct Differences {
 type Listed<'a> = BTreeMap<&'a str, &'a Alert>;
 
 impl Comparison {
-    /// Compares the groups that fire here with the answers of all Alertmanagers, if all are known to come from them. `receivers` are those
-    /// that send to this router.
+    /// Compares the groups that fire here with the answers of all Alertmanagers, if all are known
+    /// to come from them. `receivers` are those that send to this router.
     pub fn compare(
         &mut self,
         now: Instant,
@@ -98,28 +102,64 @@ impl Comparison {
             nodes: None,
             summary: None,
         };
-        let alerts = firing.iter().flat_map(|group| &group.alerts).map(listed).collect();
-        let sender = Sender { groups: firing.to_vec(), alerts, receivers: receivers.to_vec(), ..Sender::default() };
-        self.compare_all(now, &[sender], answer).pop().unwrap_or_default()
+        let alerts = firing
+            .iter()
+            .flat_map(|group| &group.alerts)
+            .map(listed)
+            .collect();
+        let sender = Sender {
+            groups: firing.to_vec(),
+            alerts,
+            receivers: receivers.to_vec(),
+            ..Sender::default()
+        };
+        self.compare_all(now, &[sender], answer)
+            .pop()
+            .unwrap_or_default()
     }
 
     /// The differences for each sender. Alerts that no sender can claim go to the first.
-    pub(super) fn compare_all(&mut self, now: Instant, senders: &[Sender], answer: &Answer) -> Vec<Differences> {
-        let listed: Listed<'_> = answer.alerts().map(|alert| (alert.fingerprint.as_str(), alert)).collect();
+    pub(super) fn compare_all(
+        &mut self,
+        now: Instant,
+        senders: &[Sender],
+        answer: &Answer,
+    ) -> Vec<Differences> {
+        let listed: Listed<'_> = answer
+            .alerts()
+            .map(|alert| (alert.fingerprint.as_str(), alert))
+            .collect();
         let (mut all, mut known) = (Vec::new(), BTreeSet::new());
         for sender in senders {
-            all.push(self.senders.entry(sender.name.clone()).or_default().compare(now, sender, &listed, answer));
+            all.push(
+                self.senders
+                    .entry(sender.name.clone())
+                    .or_default()
+                    .compare(now, sender, &listed, answer),
+            );
             known.extend(sender.alerts.iter().map(|alert| &alert.key.fingerprint));
             known.extend(&sender.ended);
         }
         // Only now is it known which senders are this Alertmanager.
         let owners = self.owners(senders, answer);
         for ((index, sender), differences) in senders.iter().enumerate().zip(&mut all) {
-            let own: Vec<&Group> = owners.iter().filter(|(owner, _)| *owner == index).map(|(_, group)| group).collect();
-            let mut wanted = self.senders.entry(sender.name.clone()).or_default().never_sent(now, &own, &known);
+            let own: Vec<&Group> = owners
+                .iter()
+                .filter(|(owner, _)| *owner == index)
+                .map(|(_, group)| group)
+                .collect();
+            let mut wanted = self
+                .senders
+                .entry(sender.name.clone())
+                .or_default()
+                .never_sent(now, &own, &known);
             wanted.extend(with_other_annotations(sender, &listed));
             for group in own {
-                if group.alerts.iter().any(|alert| wanted.contains(&alert.fingerprint)) {
+                if group
+                    .alerts
+                    .iter()
+                    .any(|alert| wanted.contains(&alert.fingerprint))
+                {
                     differences.unsent.push(group.webhook());
                 }
             }
@@ -129,19 +169,34 @@ impl Comparison {
 
     /// The groups that Alertmanager should send to this router, each with the index of its sender.
     fn owners(&self, senders: &[Sender], answer: &Answer) -> Vec<(usize, Group)> {
-        let is_alertmanager =
-            |sender: &Sender| self.senders.get(&sender.name).is_some_and(|known| known.is_alertmanager);
+        let is_alertmanager = |sender: &Sender| {
+            self.senders
+                .get(&sender.name)
+                .is_some_and(|known| known.is_alertmanager)
+        };
         let owner = |group: &Group| {
-            let claiming =
-                senders.iter().enumerate().filter(|(_, sender)| sender.receivers.contains(&group.receiver.name));
-            claiming.min_by_key(|(_, sender)| !is_alertmanager(sender)).map(|(index, _)| (index, group.clone()))
+            let claiming = senders
+                .iter()
+                .enumerate()
+                .filter(|(_, sender)| sender.receivers.contains(&group.receiver.name));
+            claiming
+                .min_by_key(|(_, sender)| !is_alertmanager(sender))
+                .map(|(index, _)| (index, group.clone()))
         };
         let owned: Vec<(usize, Group)> = answer.groups.iter().filter_map(owner).collect();
         if !owned.is_empty() {
-            return if answer.may_mute_unseen() { Vec::new() } else { owned };
+            return if answer.may_mute_unseen() {
+                Vec::new()
+            } else {
+                owned
+            };
         }
-        // No webhook of a receiver that has alerts was ever accepted, for example because its token is wrong.
-        let usual = answer.groups.iter().filter(|group| group.receiver.name.to_lowercase().contains(USUAL_RECEIVER));
+        // No webhook of a receiver that has alerts was ever accepted, for example because its token
+        // is wrong.
+        let usual = answer
+            .groups
+            .iter()
+            .filter(|group| group.receiver.name.to_lowercase().contains(USUAL_RECEIVER));
         let usual: Vec<(usize, Group)> = usual.map(|group| (0, group.clone())).collect();
         let mut receivers = senders.iter().flat_map(|sender| &sender.receivers);
         if !usual.is_empty() || receivers.any(|name| !name.is_empty() && name != TEST_RECEIVER) {
@@ -151,18 +206,38 @@ impl Comparison {
         answer
             .groups
             .iter()
-            .map(|group| (0, group.only(|alert| alert.is_critical() && seen.insert(alert.fingerprint.clone()))))
+            .map(|group| {
+                (
+                    0,
+                    group.only(|alert| {
+                        alert.is_critical() && seen.insert(alert.fingerprint.clone())
+                    }),
+                )
+            })
             .collect()
     }
 }
 
 impl Lasting {
     /// Everything but the alerts that were never sent.
-    fn compare(&mut self, now: Instant, sender: &Sender, listed: &Listed<'_>, answer: &Answer) -> Differences {
+    fn compare(
+        &mut self,
+        now: Instant,
+        sender: &Sender,
+        listed: &Listed<'_>,
+        answer: &Answer,
+    ) -> Differences {
         let own = of_this_alertmanager(sender, listed);
         self.is_alertmanager |= !own.is_empty();
-        let watchdogs: Vec<&Alert> = listed.values().copied().filter(|alert| alert.is_watchdog()).collect();
-        let prometheus_started = watchdogs.iter().filter_map(|watchdog| watchdog.start()).max();
+        let watchdogs: Vec<&Alert> = listed
+            .values()
+            .copied()
+            .filter(|alert| alert.is_watchdog())
+            .collect();
+        let prometheus_started = watchdogs
+            .iter()
+            .filter_map(|watchdog| watchdog.start())
+            .max();
 
         let mut differences = Differences::default();
         let (mut back, mut missing, mut maybe_pending) = (Vec::new(), Vec::new(), Vec::new());
@@ -175,13 +250,22 @@ impl Lasting {
                 // Without a Watchdog, Alertmanager may get no alerts at all.
                 None if alert.is_lost || watchdogs.is_empty() => {}
                 // Only our own rules remember a fault over a restart of Prometheus.
-                None if !alert.has_evidence && prometheus_started > Some(alert.starts_at) => maybe_pending.push(key),
+                None if !alert.has_evidence && prometheus_started > Some(alert.starts_at) => {
+                    maybe_pending.push(key)
+                }
                 None => missing.push(key),
             }
         }
         differences.gone = lasting(&mut self.gone, missing, now, GONE_AFTER);
-        differences.gone.extend(lasting(&mut self.gone_after_restart, maybe_pending, now, GONE_AFTER_RESTART));
-        differences.listed.extend(lasting(&mut self.back, back, now, GONE_AFTER));
+        differences.gone.extend(lasting(
+            &mut self.gone_after_restart,
+            maybe_pending,
+            now,
+            GONE_AFTER_RESTART,
+        ));
+        differences
+            .listed
+            .extend(lasting(&mut self.back, back, now, GONE_AFTER));
         differences.suppressed = suppressed(&groups_with(sender, &own), answer);
         if sender.lacks_watchdog && own.iter().any(|alert| alert.has_evidence) {
             differences.watchdogs = watchdogs.into_iter().map(Alert::firing).collect();
@@ -189,12 +273,20 @@ impl Lasting {
         differences
     }
 
-    /// The fingerprints of the alerts that Alertmanager should have sent by now, and that are not `known` here.
-    fn never_sent(&mut self, now: Instant, groups: &[&Group], known: &BTreeSet<&String>) -> BTreeSet<String> {
+    /// The fingerprints of the alerts that Alertmanager should have sent by now, and that are not
+    /// `known` here.
+    fn never_sent(
+        &mut self,
+        now: Instant,
+        groups: &[&Group],
+        known: &BTreeSet<&String>,
+    ) -> BTreeSet<String> {
         let alerts = groups.iter().flat_map(|group| &group.alerts);
         let unknown = alerts.filter(|alert| alert.is_sent() && !known.contains(&alert.fingerprint));
         let fingerprints = unknown.map(|alert| alert.fingerprint.clone());
-        lasting(&mut self.unsent, fingerprints, now, UNSENT_AFTER).into_iter().collect()
+        lasting(&mut self.unsent, fingerprints, now, UNSENT_AFTER)
+            .into_iter()
+            .collect()
     }
 }
 
@@ -203,36 +295,56 @@ fn of_this_alertmanager<'a>(sender: &'a Sender, listed: &Listed<'_>) -> Vec<&'a 
     let mut origins = BTreeSet::new();
     for alert in &sender.alerts {
         // Another Alertmanager may have an alert with the same labels, but not with the same start.
-        let listed_start = listed.get(alert.key.fingerprint.as_str()).and_then(|found| found.start());
+        let listed_start = listed
+            .get(alert.key.fingerprint.as_str())
+            .and_then(|found| found.start());
         if alert.was_listed || listed_start == Some(alert.starts_at) {
             origins.insert(&alert.origin);
         }
     }
-    sender.alerts.iter().filter(|alert| origins.contains(&alert.origin)).collect()
+    sender
+        .alerts
+        .iter()
+        .filter(|alert| origins.contains(&alert.origin))
+        .collect()
 }
 
 /// The groups of a sender that have one of these alerts.
 fn groups_with(sender: &Sender, alerts: &[&ReportedAlert]) -> Vec<ReportedGroup> {
     let keys: BTreeSet<&AlertKey> = alerts.iter().map(|alert| &alert.key).collect();
-    sender.groups.iter().filter(|group| group.alerts.iter().any(|key| keys.contains(key))).cloned().collect()
+    sender
+        .groups
+        .iter()
+        .filter(|group| group.alerts.iter().any(|key| keys.contains(key)))
+        .cloned()
+        .collect()
 }
 
-/// The fingerprints of alerts whose annotations have changed in a way that matters, which Alertmanager does not send. Other `nodes` may
-/// end a hold. Other words in the summary of our own rules name a disk that was not known at first, or give other advice.
+/// The fingerprints of alerts whose annotations have changed in a way that matters, which
+/// Alertmanager does not send. Other `nodes` may end a hold. Other words in the summary of our own
+/// rules name a disk that was not known at first, or give other advice.
 fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
     let has_changed = |alert: &&ReportedAlert| {
-        let found = listed.get(alert.key.fingerprint.as_str()).filter(|found| found.is_sent() && found.sees_fault());
+        let found = listed
+            .get(alert.key.fingerprint.as_str())
+            .filter(|found| found.is_sent() && found.sees_fault());
         found.is_some_and(|found| {
-            let [nodes, summary] = ["nodes", "summary"].map(|name| found.annotations[name].as_str());
+            let [nodes, summary] =
+                ["nodes", "summary"].map(|name| found.annotations[name].as_str());
             (alert.nodes.is_some() && nodes != alert.nodes.as_deref())
                 || (alert.has_evidence && words(summary).ne(words(alert.summary.as_deref())))
         })
     };
-    sender.alerts.iter().filter(has_changed).map(|alert| alert.key.fingerprint.clone()).collect()
+    sender
+        .alerts
+        .iter()
+        .filter(has_changed)
+        .map(|alert| alert.key.fingerprint.clone())
+        .collect()
 }
 
-/// The words of a summary without its amounts and times, which may change with each evaluation. The digits of a name, an address, a
-/// serial number or a guid stay.
+/// The words of a summary without its amounts and times, which may change with each evaluation. The
+/// digits of a name, an address, a serial number or a guid stay.
 fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {
     const LONGEST_AMOUNT: usize = 12;
     let all = summary.unwrap_or_default().split_whitespace();
@@ -241,27 +353,40 @@ fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {
             && word.len() <= LONGEST_AMOUNT
             && word.parse::<IpAddr>().is_err()
     };
-    all.map(|word| word.trim_matches(|letter: char| letter.is_ascii_punctuation())).filter(move |word| !is_amount(word))
+    all.map(|word| word.trim_matches(|letter: char| letter.is_ascii_punctuation()))
+        .filter(move |word| !is_amount(word))
 }
 
-/// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not have is left as it is.
-pub(super) fn suppressed(firing: &[ReportedGroup], answer: &Answer) -> Vec<(GroupId, Option<Suppression>)> {
+/// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not
+/// have is left as it is.
+pub(super) fn suppressed(
+    firing: &[ReportedGroup],
+    answer: &Answer,
+) -> Vec<(GroupId, Option<Suppression>)> {
     let mut listed: BTreeMap<&str, Option<Suppression>> = BTreeMap::new();
     // After a restart Alertmanager does not know at once which alerts are silenced.
-    for alert in answer.alerts().filter(|alert| alert.status.state != "unprocessed") {
+    for alert in answer
+        .alerts()
+        .filter(|alert| alert.status.state != "unprocessed")
+    {
         let suppression = alert.suppression(&answer.silences);
         // One Alertmanager that sends it is enough.
         let known = listed.entry(&alert.fingerprint).or_insert(suppression);
         *known = known.and(suppression);
     }
     let changed = firing.iter().filter_map(|group| {
-        let alerts = group.alerts.iter().map(|key| listed.get(key.fingerprint.as_str()).copied());
+        let alerts = group
+            .alerts
+            .iter()
+            .map(|key| listed.get(key.fingerprint.as_str()).copied());
         let alerts: Vec<Option<Suppression>> = alerts.collect::<Option<_>>()?;
-        let first_end = alerts.into_iter().min_by_key(|suppression| match suppression {
-            None => (0, Timestamp::default()),
-            Some(Suppression::Silenced(until)) => (1, *until),
-            Some(Suppression::Inhibited) => (2, Timestamp::default()),
-        })?;
+        let first_end = alerts
+            .into_iter()
+            .min_by_key(|suppression| match suppression {
+                None => (0, Timestamp::default()),
+                Some(Suppression::Silenced(until)) => (1, *until),
+                Some(Suppression::Inhibited) => (2, Timestamp::default()),
+            })?;
         (first_end != group.suppression).then(|| (group.id.clone(), first_end))
     });
     changed.collect()
@@ -274,6 +399,13 @@ fn lasting<K: Clone + Eq + std::hash::Hash>(
     now: Instant,
     least: Duration,
 ) -> Vec<K> {
-    *since = present.into_iter().map(|key| (key.clone(), since.get(&key).copied().unwrap_or(now))).collect();
-    since.iter().filter(|(_, start)| now.duration_since(**start) >= least).map(|(key, _)| key.clone()).collect()
+    *since = present
+        .into_iter()
+        .map(|key| (key.clone(), since.get(&key).copied().unwrap_or(now)))
+        .collect();
+    since
+        .iter()
+        .filter(|(_, start)| now.duration_since(**start) >= least)
+        .map(|(key, _)| key.clone())
+        .collect()
 }

@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 use super::comparison::suppressed;
 use super::*;
 
-/// What Alertmanager answers if it has these alerts. `-` stands before a silenced one, `!` before an inhibited one, `?` before a new one.
+/// What Alertmanager answers if it has these alerts. `-` stands before a silenced one, `!` before
+/// an inhibited one, `?` before a new one.
 fn answer(text: &str) -> Answer {
     let alert = |name: &str, state: &str, silences: &[&str]| {
         json!({"fingerprint": name, "status": {"state": state, "silencedBy": silences, "inhibitedBy": []},
@@ -19,17 +20,31 @@ fn answer(text: &str) -> Answer {
     let alerts: Vec<Value> = alerts.collect();
     let groups = json!([{"labels": {"a": "b"}, "receiver": {"name": "router"}, "alerts": alerts}]);
     let silences = json!([{"id": "short", "endsAt": "2026-01-05T04:00:00.000Z"}, {"id": "long", "endsAt": "2026-01-05T06:00:00.000Z"}]);
-    let (groups, silences) = (serde_json::from_value(groups).unwrap(), serde_json::from_value(silences).unwrap());
-    Answer { groups, silences, configurations: Vec::new() }
+    let (groups, silences) = (
+        serde_json::from_value(groups).unwrap(),
+        serde_json::from_value(silences).unwrap(),
+    );
+    Answer {
+        groups,
+        silences,
+        configurations: Vec::new(),
+    }
 }
 
 /// A group that fires here, with these alerts.
 fn firing(names: &[&str], suppression: Option<Suppression>) -> [ReportedGroup; 1] {
-    [ReportedGroup { id: GroupId("odin".into()), alerts: names.iter().map(|name| key(name)).collect(), suppression }]
+    [ReportedGroup {
+        id: GroupId("odin".into()),
+        alerts: names.iter().map(|name| key(name)).collect(),
+        suppression,
+    }]
 }
 
 fn key(name: &str) -> AlertKey {
-    AlertKey { fingerprint: name.to_owned(), starts_at: gjallarhorn_engine::Timestamp::default() }
+    AlertKey {
+        fingerprint: name.to_owned(),
+        starts_at: gjallarhorn_engine::Timestamp::default(),
+    }
 }
 
 #[test]
@@ -37,7 +52,9 @@ fn an_alert_is_gone_when_two_comparisons_agree() {
     let (mut comparison, start) = (Comparison::default(), Instant::now());
     let mut gone = |minutes: u64, listed: &str| {
         let now = start + Duration::from_secs(60 * minutes);
-        comparison.compare(now, &firing(&["Pool", "Disk"], None), &[], &answer(listed)).gone
+        comparison
+            .compare(now, &firing(&["Pool", "Disk"], None), &[], &answer(listed))
+            .gone
     };
     assert_eq!(gone(0, "Watchdog Pool"), []);
     // Alertmanager was restarted and has got no alerts yet.
@@ -51,14 +68,34 @@ fn an_alert_that_was_never_sent_becomes_a_webhook() {
     let (mut comparison, start) = (Comparison::default(), Instant::now());
     let mut unsent = |minutes: u64, receiver: &str, listed: &str| {
         let now = start + Duration::from_secs(60 * minutes);
-        comparison.compare(now, &firing(&["Pool"], None), &[receiver.to_owned()], &answer(listed)).unsent
+        comparison
+            .compare(
+                now,
+                &firing(&["Pool"], None),
+                &[receiver.to_owned()],
+                &answer(listed),
+            )
+            .unsent
     };
-    assert_eq!(unsent(0, "router", "Watchdog Pool Disk -Scrub"), Vec::<Value>::new());
-    assert_eq!(unsent(5, "router", "Watchdog Pool Disk -Scrub"), Vec::<Value>::new());
+    assert_eq!(
+        unsent(0, "router", "Watchdog Pool Disk -Scrub"),
+        Vec::<Value>::new()
+    );
+    assert_eq!(
+        unsent(5, "router", "Watchdog Pool Disk -Scrub"),
+        Vec::<Value>::new()
+    );
     let webhooks = unsent(7, "router", "Watchdog Pool Disk -Scrub");
-    let webhook =
-        gjallarhorn_engine::parse(webhooks[0].to_string().as_bytes(), &gjallarhorn_engine::Limits::default()).unwrap();
-    let names: Vec<&str> = webhook.alerts.iter().map(|alert| alert.labels["alertname"].as_str()).collect();
+    let webhook = gjallarhorn_engine::parse(
+        webhooks[0].to_string().as_bytes(),
+        &gjallarhorn_engine::Limits::default(),
+    )
+    .unwrap();
+    let names: Vec<&str> = webhook
+        .alerts
+        .iter()
+        .map(|alert| alert.labels["alertname"].as_str())
+        .collect();
     assert_eq!((webhooks.len(), names), (1, vec!["Pool", "Disk"]));
     assert_eq!(unsent(8, "mail", "Watchdog Disk"), Vec::<Value>::new());
 }
@@ -83,7 +120,11 @@ fn a_group_is_suppressed_if_all_its_alerts_are() {
     ] {
         let changed = suppressed(&firing(&["Pool", "Disk"], before), &answer(listed));
         let wanted = after.map(|suppression| (GroupId("odin".into()), suppression));
-        assert_eq!(changed, Vec::from_iter(wanted), "{listed}, before {before:?}");
+        assert_eq!(
+            changed,
+            Vec::from_iter(wanted),
+            "{listed}, before {before:?}"
+        );
     }
 }
 
@@ -103,7 +144,12 @@ fn sender(name: &str, receiver: &str, alerts: &[(&str, &str)]) -> Sender {
         summary: None,
     };
     let (name, receivers) = (name.to_owned(), vec![receiver.to_owned()]);
-    Sender { name, receivers, alerts: alerts.iter().map(alert).collect(), ..Sender::default() }
+    Sender {
+        name,
+        receivers,
+        alerts: alerts.iter().map(alert).collect(),
+        ..Sender::default()
+    }
 }
 
 /// The differences of each sender when they have lasted for some minutes.
@@ -116,8 +162,14 @@ fn after(minutes: u64, senders: &[Sender], answer: &Answer) -> Vec<Differences> 
 /// The names of the alerts in the webhooks of each sender.
 fn unsent(senders: &[Sender], answer: &Answer) -> Vec<String> {
     let names = |differences: Differences| {
-        let alerts = differences.unsent.iter().flat_map(|webhook| webhook["alerts"].as_array().unwrap());
-        alerts.map(|alert| alert["fingerprint"].as_str().unwrap()).collect::<Vec<_>>().join(" ")
+        let alerts = differences
+            .unsent
+            .iter()
+            .flat_map(|webhook| webhook["alerts"].as_array().unwrap());
+        alerts
+            .map(|alert| alert["fingerprint"].as_str().unwrap())
+            .collect::<Vec<_>>()
+            .join(" ")
     };
     after(7, senders, answer).into_iter().map(names).collect()
 }
@@ -128,36 +180,75 @@ fn only_alerts_of_this_alertmanager_are_gone_whatever_the_sender_is_called() {
     other_site.alerts[0].starts_at = Timestamp(1);
     let senders = [
         sender("alertmanager", "router", &[("Leak", "grafana")]),
-        sender("home", "router", &[("Pool", "am"), ("Disk", "am"), ("Door", "grafana")]),
+        sender(
+            "home",
+            "router",
+            &[("Pool", "am"), ("Disk", "am"), ("Door", "grafana")],
+        ),
         other_site,
     ];
     let differences = after(1, &senders, &answer("Watchdog Pool"));
-    let found: Vec<_> = differences.into_iter().map(|found| (found.gone, found.listed)).collect();
-    assert_eq!(found, [(vec![], vec![]), (vec![key("Disk")], vec![key("Pool")]), (vec![], vec![])]);
-    assert_eq!(unsent(&senders, &answer("Watchdog Pool Scrub")), ["", "Pool Scrub", ""]);
+    let found: Vec<_> = differences
+        .into_iter()
+        .map(|found| (found.gone, found.listed))
+        .collect();
+    assert_eq!(
+        found,
+        [
+            (vec![], vec![]),
+            (vec![key("Disk")], vec![key("Pool")]),
+            (vec![], vec![])
+        ]
+    );
+    assert_eq!(
+        unsent(&senders, &answer("Watchdog Pool Scrub")),
+        ["", "Pool Scrub", ""]
+    );
 }
 
 #[test]
 fn after_a_restart_of_prometheus_an_alert_may_be_pending() {
     let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
-    (senders[0].alerts[0].was_listed, senders[0].alerts[0].starts_at) = (true, Timestamp(1));
-    assert_eq!([14, 15].map(|minutes| after(minutes, &senders, &answer("Watchdog"))[0].gone.len()), [0, 1]);
+    (
+        senders[0].alerts[0].was_listed,
+        senders[0].alerts[0].starts_at,
+    ) = (true, Timestamp(1));
+    assert_eq!(
+        [14, 15].map(|minutes| after(minutes, &senders, &answer("Watchdog"))[0].gone.len()),
+        [0, 1]
+    );
 }
 
 #[test]
 fn a_lost_alert_is_gone_once_and_found_when_two_comparisons_agree() {
     let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
-    (senders[0].alerts[0].was_listed, senders[0].alerts[0].is_lost) = (true, true);
+    (
+        senders[0].alerts[0].was_listed,
+        senders[0].alerts[0].is_lost,
+    ) = (true, true);
     assert_eq!(after(1, &senders, &answer("Watchdog"))[0].gone, []);
-    assert_eq!([0, 1].map(|minutes| after(minutes, &senders, &answer("-Pool"))[0].listed.len()), [0, 1]);
+    assert_eq!(
+        [0, 1].map(|minutes| after(minutes, &senders, &answer("-Pool"))[0].listed.len()),
+        [0, 1]
+    );
 }
 
 #[test]
 fn the_watchdog_is_read_from_the_api_only_if_it_is_needed() {
-    for (lacks_watchdog, has_evidence, count) in [(true, true, 1), (false, true, 0), (true, false, 0)] {
-        let mut senders = [Sender { lacks_watchdog, ..sender("alertmanager", "router", &[("Pool", "am")]) }];
+    for (lacks_watchdog, has_evidence, count) in
+        [(true, true, 1), (false, true, 0), (true, false, 0)]
+    {
+        let mut senders = [Sender {
+            lacks_watchdog,
+            ..sender("alertmanager", "router", &[("Pool", "am")])
+        }];
         senders[0].alerts[0].has_evidence = has_evidence;
-        assert_eq!(after(0, &senders, &answer("Watchdog Pool"))[0].watchdogs.len(), count);
+        assert_eq!(
+            after(0, &senders, &answer("Watchdog Pool"))[0]
+                .watchdogs
+                .len(),
+            count
+        );
     }
 }
 
@@ -165,21 +256,45 @@ fn the_watchdog_is_read_from_the_api_only_if_it_is_needed() {
 fn what_alertmanager_keeps_back_on_purpose_was_not_lost() {
     let mut senders = [sender("alertmanager", "router", &[])];
     senders[0].ended.insert("Closed".to_owned());
-    assert_eq!(unsent(&senders, &answer("Watchdog InfoInhibitor Closed")), [""]);
+    assert_eq!(
+        unsent(&senders, &answer("Watchdog InfoInhibitor Closed")),
+        [""]
+    );
 
     let muted = json!([{"receiver": {"name": "router"}, "alerts": [
         {"fingerprint": "Muted", "status": {"state": "active", "mutedBy": ["nights"]}},
         {"fingerprint": "Disk", "status": {"state": "active", "mutedBy": []}},
     ]}]);
-    let muted = Answer { groups: serde_json::from_value(muted).unwrap(), ..Answer::default() };
-    assert_eq!((muted.hides_muting(), unsent(&senders, &muted)), (false, vec!["Disk".to_owned()]));
+    let muted = Answer {
+        groups: serde_json::from_value(muted).unwrap(),
+        ..Answer::default()
+    };
+    assert_eq!(
+        (muted.hides_muting(), unsent(&senders, &muted)),
+        (false, vec!["Disk".to_owned()])
+    );
     for (configuration, wanted) in [
-        ("route:\n  routes:\n  - mute_time_intervals:\n    - nights\n", ""),
-        ("route:\n  routes:\n  - continue: false\n    active_time_intervals:\n    - days\n", ""),
-        ("route:\n  receiver: router\nmute_time_intervals:\n- name: unused\n", "Disk"),
+        (
+            "route:\n  routes:\n  - mute_time_intervals:\n    - nights\n",
+            "",
+        ),
+        (
+            "route:\n  routes:\n  - continue: false\n    active_time_intervals:\n    - days\n",
+            "",
+        ),
+        (
+            "route:\n  receiver: router\nmute_time_intervals:\n- name: unused\n",
+            "Disk",
+        ),
     ] {
-        let old = Answer { configurations: vec![configuration.to_owned()], ..answer("Disk") };
-        assert_eq!((old.hides_muting(), unsent(&senders, &old)), (true, vec![wanted.to_owned()]));
+        let old = Answer {
+            configurations: vec![configuration.to_owned()],
+            ..answer("Disk")
+        };
+        assert_eq!(
+            (old.hides_muting(), unsent(&senders, &old)),
+            (true, vec![wanted.to_owned()])
+        );
     }
 }
 
@@ -187,59 +302,133 @@ fn what_alertmanager_keeps_back_on_purpose_was_not_lost() {
 fn alerts_are_announced_although_no_webhook_was_ever_accepted() {
     let answer = |receivers: [&str; 2]| {
         let alert = |name, severity| json!({"fingerprint": name, "status": {"state": "active"}, "labels": {"severity": severity}});
-        let group =
-            |name| json!({"receiver": {"name": name}, "alerts": [alert("Pool", "critical"), alert("Swap", "warning")]});
-        Answer { groups: serde_json::from_value(json!(receivers.map(group))).unwrap(), ..Answer::default() }
+        let group = |name| json!({"receiver": {"name": name}, "alerts": [alert("Pool", "critical"), alert("Swap", "warning")]});
+        Answer {
+            groups: serde_json::from_value(json!(receivers.map(group))).unwrap(),
+            ..Answer::default()
+        }
     };
     let only_tested = [sender("alertmanager", "test", &[])];
-    assert_eq!(unsent(&only_tested, &answer(["mail", "monitoring/gjallarhorn/router"])), ["Pool Swap"]);
+    assert_eq!(
+        unsent(
+            &only_tested,
+            &answer(["mail", "monitoring/gjallarhorn/router"])
+        ),
+        ["Pool Swap"]
+    );
     assert_eq!(unsent(&only_tested, &answer(["mail", "phone"])), ["Pool"]);
-    assert_eq!(unsent(&[sender("alertmanager", "router", &[])], &answer(["mail", "phone"])), [""]);
+    assert_eq!(
+        unsent(
+            &[sender("alertmanager", "router", &[])],
+            &answer(["mail", "phone"])
+        ),
+        [""]
+    );
 }
 
 #[test]
 fn another_missing_voter_is_passed_on_at_once() {
     let mut senders = [sender("alertmanager", "router", &[("Quorum", "am")])];
     senders[0].alerts[0].nodes = Some("pi-2".to_owned());
-    for (nodes, state, count) in [("pi-2", "fault", 0), ("pi-3", "fault", 1), ("", "no_data", 0)] {
+    for (nodes, state, count) in [
+        ("pi-2", "fault", 0),
+        ("pi-3", "fault", 1),
+        ("", "no_data", 0),
+    ] {
         let mut answer = answer("Quorum");
-        answer.groups[0].alerts[0].annotations = json!({"nodes": nodes, "evidence": format!("{state} 9 9 Quorum")});
-        assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{nodes}");
+        answer.groups[0].alerts[0].annotations =
+            json!({"nodes": nodes, "evidence": format!("{state} 9 9 Quorum")});
+        assert_eq!(
+            after(0, &senders, &answer)[0].unsent.len(),
+            count,
+            "{nodes}"
+        );
     }
 }
 
 #[test]
 fn other_words_in_the_line_of_our_own_rule_are_passed_on_and_other_numbers_are_not() {
     let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
-    senders[0].alerts[0].summary = Some("odin: pool tank DEGRADED. Resilvering, 12 min left".to_owned());
+    senders[0].alerts[0].summary =
+        Some("odin: pool tank DEGRADED. Resilvering, 12 min left".to_owned());
     for (has_evidence, summary, state, count) in [
-        (true, "odin: pool tank DEGRADED. Resilvering, 9 min left", "fault", 0),
-        (true, "odin: pool tank lost a disk (bay 3). Replace it", "fault", 1),
-        (true, "odin: pool tank DEGRADED. See zpool status tank", "no_data", 0),
-        (false, "odin: pool tank lost a disk (bay 3). Replace it", "fault", 0),
+        (
+            true,
+            "odin: pool tank DEGRADED. Resilvering, 9 min left",
+            "fault",
+            0,
+        ),
+        (
+            true,
+            "odin: pool tank lost a disk (bay 3). Replace it",
+            "fault",
+            1,
+        ),
+        (
+            true,
+            "odin: pool tank DEGRADED. See zpool status tank",
+            "no_data",
+            0,
+        ),
+        (
+            false,
+            "odin: pool tank lost a disk (bay 3). Replace it",
+            "fault",
+            0,
+        ),
     ] {
         senders[0].alerts[0].has_evidence = has_evidence;
         let mut answer = answer("Pool");
-        answer.groups[0].alerts[0].annotations = json!({"summary": summary, "evidence": format!("{state} 9 9 Pool")});
-        assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{summary}, {state}");
+        answer.groups[0].alerts[0].annotations =
+            json!({"summary": summary, "evidence": format!("{state} 9 9 Pool")});
+        assert_eq!(
+            after(0, &senders, &answer)[0].unsent.len(),
+            count,
+            "{summary}, {state}"
+        );
     }
 }
 
 #[test]
 fn a_name_that_differs_only_in_digits_is_passed_on() {
     for (before, after_it, count) in [
-        ("lost a disk (bay 3, serial …K7PZ)", "lost a disk (bay 4, serial …K8PZ)", 1),
+        (
+            "lost a disk (bay 3, serial …K7PZ)",
+            "lost a disk (bay 4, serial …K8PZ)",
+            1,
+        ),
         ("lost a disk (WWN …0003)", "lost a disk (WWN …0004)", 1),
-        ("Replace guid 9184716305528843071 (serial unknown)", "Replace guid 305528843071918471 (serial unknown)", 1),
-        ("Read the log of kubelite on pi-1", "Read the log of kubelite on pi-2", 1),
-        ("voter 192.168.1.12 is down", "voter 192.168.1.13 is down", 1),
-        ("cannot write (190.7MiB free) since 00:01 UTC", "cannot write (4kiB free) since 00:02 UTC", 0),
+        (
+            "Replace guid 9184716305528843071 (serial unknown)",
+            "Replace guid 305528843071918471 (serial unknown)",
+            1,
+        ),
+        (
+            "Read the log of kubelite on pi-1",
+            "Read the log of kubelite on pi-2",
+            1,
+        ),
+        (
+            "voter 192.168.1.12 is down",
+            "voter 192.168.1.13 is down",
+            1,
+        ),
+        (
+            "cannot write (190.7MiB free) since 00:01 UTC",
+            "cannot write (4kiB free) since 00:02 UTC",
+            0,
+        ),
     ] {
         let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
         senders[0].alerts[0].summary = Some(before.to_owned());
         senders[0].alerts[0].has_evidence = true;
         let mut answer = answer("Pool");
-        answer.groups[0].alerts[0].annotations = json!({"summary": after_it, "evidence": "fault 9 9 Pool"});
-        assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{after_it}");
+        answer.groups[0].alerts[0].annotations =
+            json!({"summary": after_it, "evidence": "fault 9 9 Pool"});
+        assert_eq!(
+            after(0, &senders, &answer)[0].unsent.len(),
+            count,
+            "{after_it}"
+        );
     }
 }

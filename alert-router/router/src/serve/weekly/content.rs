@@ -34,19 +34,32 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
             Numbers::default()
         }
     };
-    let rang = ledger.if_quick(move |directory| episodes::rang(directory, now.0 - WEEK_MS)).await;
+    let rang = ledger
+        .if_quick(move |directory| episodes::rang(directory, now.0 - WEEK_MS))
+        .await;
     let open = problems(shared.engine().firing_groups());
     let unsent = unsent(shared, &numbers.firing);
 
     let worst = worst_seen(&open, &unsent);
-    let sees_all = gaps.is_empty() && numbers.is_complete() && rang.is_some() && !open.iter().any(Problem::is_unknown);
-    let line = line(open.len() + unsent.len(), rang.as_ref().map(Vec::len), sees_all);
+    let sees_all = gaps.is_empty()
+        && numbers.is_complete()
+        && rang.is_some()
+        && !open.iter().any(Problem::is_unknown);
+    let line = line(
+        open.len() + unsent.len(),
+        rang.as_ref().map(Vec::len),
+        sees_all,
+    );
     let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
     let mut report = Report::new(&line, worst, sees_all, &format!("{from} to {to}"));
 
     let mut loud = Vec::new();
     for problem in &open {
-        let text = format!("{} ({})", without_advice(problem.cause.clone()).line, facts_about(&problem.cause, &now));
+        let text = format!(
+            "{} ({})",
+            without_advice(problem.cause.clone()).line,
+            facts_about(&problem.cause, &now)
+        );
         if is_muted_or_unknown(problem, now) {
             gaps.push(text);
         } else {
@@ -55,27 +68,61 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
     }
     gaps.extend(unsent);
     for (host, until) in shared.engine().maintenance(now) {
-        gaps.push(format!("{host}: maintenance until {}", day_and_time(&until, &now)));
+        gaps.push(format!(
+            "{host}: maintenance until {}",
+            day_and_time(&until, &now)
+        ));
     }
     report.add("Open", &loud);
     report.add("Muted or unknown", &gaps);
-    report.add("What rang", &rang.map_or_else(|| vec![NO_DATA.to_owned()], counted));
-    for (heading, lines) in [("Pools", numbers.pools), ("Backups", numbers.backups), ("Hottest Pi", numbers.hottest)] {
-        report.add(heading, &if lines.is_empty() { vec![NO_DATA.to_owned()] } else { lines });
+    report.add(
+        "What rang",
+        &rang.map_or_else(|| vec![NO_DATA.to_owned()], counted),
+    );
+    for (heading, lines) in [
+        ("Pools", numbers.pools),
+        ("Backups", numbers.backups),
+        ("Hottest Pi", numbers.hottest),
+    ] {
+        report.add(
+            heading,
+            &if lines.is_empty() {
+                vec![NO_DATA.to_owned()]
+            } else {
+                lines
+            },
+        );
     }
     report
 }
 
-/// The highest severity among the problems that have data. An alert that fires and never came here counts as a warning.
+/// The highest severity among the problems that have data. An alert that fires and never came here
+/// counts as a warning.
 fn worst_seen(open: &[Problem], unsent: &[String]) -> Option<Severity> {
-    let worst = open.iter().filter(|problem| !problem.is_unknown()).map(|problem| problem.cause.severity).max();
-    if unsent.is_empty() { worst } else { worst.max(Some(Severity::Warning)) }
+    let worst = open
+        .iter()
+        .filter(|problem| !problem.is_unknown())
+        .map(|problem| problem.cause.severity)
+        .max();
+    if unsent.is_empty() {
+        worst
+    } else {
+        worst.max(Some(Severity::Warning))
+    }
 }
 
 /// `Weekly report: 2 open, 5 rang, some data is missing`.
 fn line(open: usize, rang: Option<usize>, sees_all: bool) -> String {
-    let count = |count: usize| if count == 0 { "nothing".to_owned() } else { count.to_string() };
-    let rang = rang.map(|rang| format!(", {} rang", count(rang))).unwrap_or_default();
+    let count = |count: usize| {
+        if count == 0 {
+            "nothing".to_owned()
+        } else {
+            count.to_string()
+        }
+    };
+    let rang = rang
+        .map(|rang| format!(", {} rang", count(rang)))
+        .unwrap_or_default();
     let missing = if sees_all { "" } else { "data is missing, " };
     format!("Weekly report: {missing}{} open{rang}", count(open))
 }
@@ -86,24 +133,43 @@ fn gaps(overview: Overview) -> Vec<String> {
     if gaps.is_empty() && overview.watchdog_age_seconds.is_none() {
         gaps.push("No Watchdog alert has arrived.".to_owned());
     }
-    gaps.extend(overview.hosts.iter().filter(|host| !host.up).map(|host| format!("{}: {NO_DATA}", host.name)));
+    gaps.extend(
+        overview
+            .hosts
+            .iter()
+            .filter(|host| !host.up)
+            .map(|host| format!("{}: {NO_DATA}", host.name)),
+    );
     gaps
 }
 
 fn is_muted_or_unknown(problem: &Problem, now: Timestamp) -> bool {
     let group = &problem.cause;
-    problem.is_unknown() || group.acknowledged || group.suppression.is_some() || group.maintenance_until > Some(now)
+    problem.is_unknown()
+        || group.acknowledged
+        || group.suppression.is_some()
+        || group.maintenance_until > Some(now)
 }
 
-/// The rules that fire in Prometheus and not here. The router never gets an alert that was silenced before it fired.
+/// The rules that fire in Prometheus and not here. The router never gets an alert that was silenced
+/// before it fired.
 fn unsent(shared: &Shared, firing: &[Labels]) -> Vec<String> {
     let engine = shared.engine();
-    let kept = firing.iter().filter(|labels| Severity::of(labels) > Severity::Info && !engine.policy().drops(labels));
+    let kept = firing
+        .iter()
+        .filter(|labels| Severity::of(labels) > Severity::Info && !engine.policy().drops(labels));
     let mut names: BTreeSet<&String> = kept.filter_map(|labels| labels.get("alertname")).collect();
-    for labels in engine.firing_groups().iter().flat_map(|group| engine.firing_labels(&group.id)) {
+    for labels in engine
+        .firing_groups()
+        .iter()
+        .flat_map(|group| engine.firing_labels(&group.id))
+    {
         names.retain(|name| labels.get("alertname") != Some(name));
     }
-    names.into_iter().map(|name| format!("{name} fires, but Alertmanager has not sent it here")).collect()
+    names
+        .into_iter()
+        .map(|name| format!("{name} fires, but Alertmanager has not sent it here"))
+        .collect()
 }
 
 /// One line for equal episodes: the critical ones first, then the most frequent.
@@ -116,6 +182,12 @@ fn counted(episodes: Vec<(Severity, String)>) -> Vec<String> {
     counts.sort_by_key(|((severity, _), count)| Reverse((*severity, *count)));
     counts
         .into_iter()
-        .map(|((_, text), count)| if count > 1 { format!("{text} ({count} times)") } else { text })
+        .map(|((_, text), count)| {
+            if count > 1 {
+                format!("{text} ({count} times)")
+            } else {
+                text
+            }
+        })
         .collect()
 }

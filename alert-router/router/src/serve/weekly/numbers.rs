@@ -1,4 +1,5 @@
-//! The lines of the weekly report that come from Prometheus. A pool or backup that was there during the week keeps its line.
+//! The lines of the weekly report that come from Prometheus. A pool or backup that was there during
+//! the week keeps its line.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -21,8 +22,7 @@ const FULL_BEFORE: &str = "100 - 100 * last_over_time(zfs_pool_available_bytes[1
 const SCRUB_AGE: &str = "time() - zfs_pool_last_scrub_completed_timestamp_seconds";
 const SCRUB_ERRORS: &str = "zfs_pool_last_scrub_errors > 0";
 const BACKUPS: &str = "last_over_time(backup_last_success_timestamp_seconds[7d])";
-const OVERDUE: &str =
-    "time() - backup_deadline_timestamp_seconds > 0 unless on (job, instance, target, item) backup_paused == 1";
+const OVERDUE: &str = "time() - backup_deadline_timestamp_seconds > 0 unless on (job, instance, target, item) backup_paused == 1";
 const HOTTEST: &str = r#"max_over_time(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}[7d])"#;
 /// A newer alert may still be on its way.
 const FIRING: &str = r#"ALERTS{alertstate="firing"} and ALERTS offset 10m"#;
@@ -42,28 +42,61 @@ pub(super) struct Numbers {
 impl Numbers {
     /// The error says in a few words why a query has failed.
     pub(super) async fn ask(api: &Api) -> Result<Numbers, String> {
-        let hottest = highest(api, "sensor", HOTTEST).await?.into_iter().max_by(|one, other| one.1.total_cmp(&other.1));
+        let hottest = highest(api, "sensor", HOTTEST)
+            .await?
+            .into_iter()
+            .max_by(|one, other| one.1.total_cmp(&other.1));
         Ok(Numbers {
             pools: pools(api).await?,
             backups: backups(api).await?,
-            hottest: hottest.iter().map(|((host, _), celsius)| format!("{host}: up to {celsius:.0} °C")).collect(),
-            firing: query(api, FIRING).await?.into_iter().map(|series| series.metric).collect(),
+            hottest: hottest
+                .iter()
+                .map(|((host, _), celsius)| format!("{host}: up to {celsius:.0} °C"))
+                .collect(),
+            firing: query(api, FIRING)
+                .await?
+                .into_iter()
+                .map(|series| series.metric)
+                .collect(),
         })
     }
 
     /// Whether each pool and backup of the week has numbers now.
     pub(super) fn is_complete(&self) -> bool {
-        !self.pools.iter().chain(&self.backups).any(|line| line.ends_with(NO_DATA))
+        !self
+            .pools
+            .iter()
+            .chain(&self.backups)
+            .any(|line| line.ends_with(NO_DATA))
     }
 }
 
 /// The highest value of an expression for each host and each value of a label.
-async fn highest(api: &Api, label: &str, expression: &str) -> Result<BTreeMap<(String, String), f64>, String> {
-    let entry = |Series { metric, value: (_, value) }| {
-        let key = (without_port(metric.get("instance")?).to_owned(), metric.get(label)?.clone());
-        Some((key, value.parse().ok().filter(|value: &f64| value.is_finite())?))
+async fn highest(
+    api: &Api,
+    label: &str,
+    expression: &str,
+) -> Result<BTreeMap<(String, String), f64>, String> {
+    let entry = |Series {
+                     metric,
+                     value: (_, value),
+                 }| {
+        let key = (
+            without_port(metric.get("instance")?).to_owned(),
+            metric.get(label)?.clone(),
+        );
+        Some((
+            key,
+            value.parse().ok().filter(|value: &f64| value.is_finite())?,
+        ))
     };
-    Ok(query(api, &format!("max by (instance, {label}) ({expression})")).await?.into_iter().filter_map(entry).collect())
+    Ok(
+        query(api, &format!("max by (instance, {label}) ({expression})"))
+            .await?
+            .into_iter()
+            .filter_map(entry)
+            .collect(),
+    )
 }
 
 /// `tank on odin: 62% full (60% a week ago), scrubbed 12 days ago`.
@@ -73,21 +106,38 @@ async fn pools(api: &Api) -> Result<Vec<String>, String> {
     let (scrubbed, errors) = (ask(SCRUB_AGE).await?, ask(SCRUB_ERRORS).await?);
     Ok(lines(&known, |pool| {
         let full = *full.get(pool)?;
-        let before = before.get(pool).map_or(NO_DATA.to_owned(), |before| format!("{before:.0}%"));
+        let before = before
+            .get(pool)
+            .map_or(NO_DATA.to_owned(), |before| format!("{before:.0}%"));
         let scrub = match (scrubbed.get(pool), errors.contains_key(pool)) {
             (Some(age), true) => format!("scrub found ERRORS {}", when(*age)),
             (Some(age), false) => format!("scrubbed {}", when(*age)),
             (None, _) => "no scrub seen".to_owned(),
         };
-        let rank = if errors.contains_key(pool) { f64::MAX } else { full };
-        Some((rank, format!("{full:.0}% full ({before} a week ago), {scrub}")))
+        let rank = if errors.contains_key(pool) {
+            f64::MAX
+        } else {
+            full
+        };
+        Some((
+            rank,
+            format!("{full:.0}% full ({before} a week ago), {scrub}"),
+        ))
     }))
 }
 
 /// `photos on odin: made 5 h ago, read back 2 days ago`.
 async fn backups(api: &Api) -> Result<Vec<String>, String> {
-    let (known, overdue) = (highest(api, "target", BACKUPS).await?, highest(api, "target", OVERDUE).await?);
-    let made = highest(api, "target", &age_of("backup_last_success_timestamp_seconds")).await?;
+    let (known, overdue) = (
+        highest(api, "target", BACKUPS).await?,
+        highest(api, "target", OVERDUE).await?,
+    );
+    let made = highest(
+        api,
+        "target",
+        &age_of("backup_last_success_timestamp_seconds"),
+    )
+    .await?;
     let read = highest(api, "target", &age_of("backup_read_back_timestamp_seconds")).await?;
     Ok(lines(&known, |backup| {
         let age = *made.get(backup)?;
@@ -114,7 +164,8 @@ fn age_of(metric: &str) -> String {
     )
 }
 
-/// A line for each thing. `describe` gives its rank and its text. Those without data come first, then those with the highest rank.
+/// A line for each thing. `describe` gives its rank and its text. Those without data come first,
+/// then those with the highest rank.
 fn lines(
     known: &BTreeMap<(String, String), f64>,
     describe: impl Fn(&(String, String)) -> Option<(f64, String)>,
@@ -129,5 +180,8 @@ fn lines(
 }
 
 fn when(seconds: f64) -> String {
-    format!("{} ago", ago(Duration::try_from_secs_f64(seconds).unwrap_or_default()))
+    format!(
+        "{} ago",
+        ago(Duration::try_from_secs_f64(seconds).unwrap_or_default())
+    )
 }

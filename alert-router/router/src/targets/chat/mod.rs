@@ -1,4 +1,5 @@
-//! What Slack, Telegram and ntfy share: requests are spaced by [`pace`], and a file follows its message in a request of its own.
+//! What Slack, Telegram and ntfy share: requests are spaced by [`pace`], and a file follows its
+//! message in a request of its own.
 
 mod pace;
 
@@ -8,7 +9,9 @@ use std::time::Duration;
 
 use anyhow::{Result, anyhow};
 use bytes::Bytes;
-use gjallarhorn_client::{Client, Delivery as Sent, ErrorKind, Method, Proxies, Request, Response, Settings};
+use gjallarhorn_client::{
+    Client, Delivery as Sent, ErrorKind, Method, Proxies, Request, Response, Settings,
+};
 use gjallarhorn_engine::{Attachment, Draft, Notification, Outcome, Severity};
 use gjallarhorn_service::secret::environment;
 use tokio::time::Instant;
@@ -46,16 +49,40 @@ pub(crate) trait Service: Send + 'static {
     ) -> impl Future<Output = (Outcome, Option<Attachment>)> + Send;
 
     /// Sends a file that belongs to a message, without a sound.
-    fn attach(&mut self, message: &Posted, file: File) -> impl Future<Output = Result<(), Outcome>> + Send;
+    fn attach(
+        &mut self,
+        message: &Posted,
+        file: File,
+    ) -> impl Future<Output = Result<(), Outcome>> + Send;
 }
 
 /// Starts the worker of the target `name`.
 pub(crate) fn start(workers: &mut Workers, name: &str, service: impl Service) {
     let shared = workers.shared.clone();
-    let stored = workers.rate_limits.iter().find(|row| row.webhook == name && row.route == ROUTE);
-    let left = stored.map_or(0, |row| row.until_ms.saturating_sub(shared.clock.now().0).min(row.wait_ms));
-    let pace = Pace::new(service.rate(), Instant::now(), Duration::from_millis(left.try_into().unwrap_or(0)));
-    workers.start(name, Chat { name: name.to_owned(), service, pace, repeats: 0, shared });
+    let stored = workers
+        .rate_limits
+        .iter()
+        .find(|row| row.webhook == name && row.route == ROUTE);
+    let left = stored.map_or(0, |row| {
+        row.until_ms
+            .saturating_sub(shared.clock.now().0)
+            .min(row.wait_ms)
+    });
+    let pace = Pace::new(
+        service.rate(),
+        Instant::now(),
+        Duration::from_millis(left.try_into().unwrap_or(0)),
+    );
+    workers.start(
+        name,
+        Chat {
+            name: name.to_owned(),
+            service,
+            pace,
+            repeats: 0,
+            shared,
+        },
+    );
 }
 
 /// The transport of a service.
@@ -70,7 +97,10 @@ struct Chat<S> {
 
 impl<S: Service> Transport for Chat<S> {
     fn delay(&self, notification: &Notification) -> Duration {
-        self.pace.delay(Instant::now(), notification.severity == Severity::Critical && notification.announces())
+        self.pace.delay(
+            Instant::now(),
+            notification.severity == Severity::Critical && notification.announces(),
+        )
     }
 
     fn combines(&self) -> bool {
@@ -83,13 +113,25 @@ impl<S: Service> Transport for Chat<S> {
         let (mut outcome, list) = self.service.post(notification, draft).await;
         self.learn(&outcome);
         if let (Outcome::Delivered { remote_id, .. }, Some(list)) = (&outcome, list) {
-            let message = Posted { id: remote_id.clone().unwrap_or_default(), line };
+            let message = Posted {
+                id: remote_id.clone().unwrap_or_default(),
+                line,
+            };
             outcome = self.send_list(&message, list).await.unwrap_or(outcome);
         }
         let wait_ms = i64::try_from(self.pace.used(Instant::now()).as_millis()).unwrap_or(i64::MAX);
         let until_ms = self.shared.clock.now().0.saturating_add(wait_ms);
-        let pace = Entry::Bucket { webhook: self.name.clone(), route: ROUTE, remaining: 0, wait_ms, until_ms };
-        Delivery { outcome, rows: vec![pace] }
+        let pace = Entry::Bucket {
+            webhook: self.name.clone(),
+            route: ROUTE,
+            remaining: 0,
+            wait_ms,
+            until_ms,
+        };
+        Delivery {
+            outcome,
+            rows: vec![pace],
+        }
     }
 
     fn shows_graphs(&self) -> bool {
@@ -106,28 +148,45 @@ impl<S: Service> Transport for Chat<S> {
 }
 
 impl<S: Service> Chat<S> {
-    /// Sends the list of a message that has arrived. Returns another outcome if both should be sent again.
+    /// Sends the list of a message that has arrived. Returns another outcome if both should be sent
+    /// again.
     async fn send_list(&mut self, message: &Posted, list: Attachment) -> Option<Outcome> {
-        let Err(failure) = self.attach(message, File::text(&list.name, list.text)).await else {
+        let Err(failure) = self
+            .attach(message, File::text(&list.name, list.text))
+            .await
+        else {
             self.repeats = 0;
             return None;
         };
         let (_, reason, _) = outcome_words(&failure);
-        warn!(target_name = self.name, reason, "the list of alerts was not sent");
-        if !matches!(failure, Outcome::Retry { .. } | Outcome::Ambiguous { .. }) || self.repeats >= MAX_REPEATS {
+        warn!(
+            target_name = self.name,
+            reason, "the list of alerts was not sent"
+        );
+        if !matches!(failure, Outcome::Retry { .. } | Outcome::Ambiguous { .. })
+            || self.repeats >= MAX_REPEATS
+        {
             return None;
         }
         self.repeats += 1;
-        Some(Outcome::Ambiguous { reason: format!("the list did not arrive: {reason}") })
+        Some(Outcome::Ambiguous {
+            reason: format!("the list did not arrive: {reason}"),
+        })
     }
 
     async fn attach(&mut self, message: &Posted, file: File) -> Result<(), Outcome> {
         self.pace.sent(Instant::now());
-        self.service.attach(message, file).await.inspect_err(|outcome| self.learn(outcome))
+        self.service
+            .attach(message, file)
+            .await
+            .inspect_err(|outcome| self.learn(outcome))
     }
 
     fn learn(&mut self, outcome: &Outcome) {
-        if let Outcome::Retry { after: Some(wait), .. } = outcome {
+        if let Outcome::Retry {
+            after: Some(wait), ..
+        } = outcome
+        {
             self.shared.metrics.rate_limited(&self.name, None);
             self.pace.hold(Instant::now(), *wait);
         }
@@ -136,8 +195,16 @@ impl<S: Service> Chat<S> {
 
 /// A client for a service on the internet. `http://` is allowed only to this machine.
 pub(crate) fn client(credentials: &Credentials, extra_root_file: Option<&Path>) -> Result<Client> {
-    let (extra_roots, proxies) = (credentials.certificate(extra_root_file), Proxies::from_environment(&environment));
-    Ok(Client::new(Settings { extra_roots, proxies, plain_loopback: true, ..Settings::default() })?)
+    let (extra_roots, proxies) = (
+        credentials.certificate(extra_root_file),
+        Proxies::from_environment(&environment),
+    );
+    Ok(Client::new(Settings {
+        extra_roots,
+        proxies,
+        plain_loopback: true,
+        ..Settings::default()
+    })?)
 }
 
 /// Posts a body to the service `name`. No error contains more of the URL than its host.
@@ -148,14 +215,26 @@ pub(crate) async fn post(
     headers: &[(&str, &str)],
     body: Bytes,
 ) -> Result<Response, Outcome> {
-    let request = Request::new(Method::POST, url)
-        .and_then(|request| headers.iter().try_fold(request, |request, (name, value)| request.header(name, value)));
+    let request = Request::new(Method::POST, url).and_then(|request| {
+        headers.iter().try_fold(request, |request, (name, value)| {
+            request.header(name, value)
+        })
+    });
     let response = async { client.send(request?.body(body)).await };
-    response.await.map_err(|error| match (error.kind, error.delivery()) {
-        (ErrorKind::Unusable, _) => Outcome::Gone { reason: format!("{name}: {error}") },
-        (kind, Sent::NotSent) => Outcome::Retry { after: None, reason: format!("{name} unreachable: {}", kind.word()) },
-        (_, Sent::Ambiguous) => Outcome::Ambiguous { reason: error.to_string() },
-    })
+    response
+        .await
+        .map_err(|error| match (error.kind, error.delivery()) {
+            (ErrorKind::Unusable, _) => Outcome::Gone {
+                reason: format!("{name}: {error}"),
+            },
+            (kind, Sent::NotSent) => Outcome::Retry {
+                after: None,
+                reason: format!("{name} unreachable: {}", kind.word()),
+            },
+            (_, Sent::Ambiguous) => Outcome::Ambiguous {
+                reason: error.to_string(),
+            },
+        })
 }
 
 /// An outcome as the error of a command.
@@ -165,5 +244,8 @@ pub(crate) fn error(outcome: Outcome) -> anyhow::Error {
 
 /// A text of a response, fit for a log line: no control characters, and at most 200 others.
 pub(crate) fn printable(text: &str) -> String {
-    text.chars().filter(|letter| !letter.is_control()).take(200).collect()
+    text.chars()
+        .filter(|letter| !letter.is_control())
+        .take(200)
+        .collect()
 }

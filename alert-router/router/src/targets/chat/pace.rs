@@ -31,7 +31,8 @@ pub(super) struct Pace {
 }
 
 impl Pace {
-    /// A bucket that is full after `used`. If an earlier process has left it nearly empty, that one was busy, and so is this one.
+    /// A bucket that is full after `used`. If an earlier process has left it nearly empty, that one
+    /// was busy, and so is this one.
     pub(super) fn new(rate: Rate, now: Instant, used: Duration) -> Pace {
         let full_at = now + used.min(rate.interval * (rate.burst + 1));
         let was_busy = used > rate.interval * (rate.burst / 2);
@@ -45,19 +46,28 @@ impl Pace {
 
     /// How long it takes until the bucket is full.
     pub(super) fn used(&self, now: Instant) -> Duration {
-        self.full_at.max(self.held_until).saturating_duration_since(now)
+        self.full_at
+            .max(self.held_until)
+            .saturating_duration_since(now)
     }
 
     /// How long a message must wait. The last token is kept for a critical alert.
     pub(super) fn delay(&self, now: Instant, is_critical: bool) -> Duration {
         let may_be_used = self.rate.interval * (self.rate.burst - if is_critical { 1 } else { 2 });
-        let delay = self.full_at.saturating_duration_since(now).saturating_sub(may_be_used);
+        let delay = self
+            .full_at
+            .saturating_duration_since(now)
+            .saturating_sub(may_be_used);
         delay.max(self.held_until.saturating_duration_since(now))
     }
 
     /// Whether there were many requests lately.
     pub(super) fn is_busy(&self, now: Instant) -> bool {
-        self.recent.iter().filter(|sent| now.saturating_duration_since(**sent) < MINUTE).count() >= MANY
+        self.recent
+            .iter()
+            .filter(|sent| now.saturating_duration_since(**sent) < MINUTE)
+            .count()
+            >= MANY
     }
 
     /// A request is sent now.
@@ -80,12 +90,16 @@ mod tests {
     use super::*;
 
     const SECOND: Duration = Duration::from_secs(1);
-    const RATE: Rate = Rate { interval: Duration::from_secs(4), burst: 4 };
+    const RATE: Rate = Rate {
+        interval: Duration::from_secs(4),
+        burst: 4,
+    };
 
     #[test]
     fn messages_with_a_file_each_stay_within_twenty_requests_a_minute() {
         let start = Instant::now();
-        let (mut pace, mut now, mut sent) = (Pace::new(RATE, start, Duration::ZERO), start, Vec::new());
+        let (mut pace, mut now, mut sent) =
+            (Pace::new(RATE, start, Duration::ZERO), start, Vec::new());
         for with_file in (0..100).map(|number| number % 3 > 0) {
             now += pace.delay(now, true);
             for _ in 0..=usize::from(with_file) {
@@ -93,13 +107,20 @@ mod tests {
                 sent.push(now);
             }
         }
-        assert!(sent.windows(21).all(|requests| requests[20] - requests[0] >= MINUTE) && pace.is_busy(now));
+        assert!(
+            sent.windows(21)
+                .all(|requests| requests[20] - requests[0] >= MINUTE)
+                && pace.is_busy(now)
+        );
     }
 
     #[test]
     fn a_restart_in_a_storm_goes_on_combining() {
         let now = Instant::now();
-        assert_eq!([4, 12].map(|used| Pace::new(RATE, now, used * SECOND).is_busy(now)), [false, true]);
+        assert_eq!(
+            [4, 12].map(|used| Pace::new(RATE, now, used * SECOND).is_busy(now)),
+            [false, true]
+        );
     }
 
     #[test]
@@ -107,7 +128,10 @@ mod tests {
         let now = Instant::now();
         let mut pace = Pace::new(RATE, now, Duration::ZERO);
         (0..3).for_each(|_| pace.sent(now));
-        assert_eq!((pace.delay(now, true), pace.delay(now, false)), (Duration::ZERO, 4 * SECOND));
+        assert_eq!(
+            (pace.delay(now, true), pace.delay(now, false)),
+            (Duration::ZERO, 4 * SECOND)
+        );
         pace.hold(now, Duration::MAX);
         assert_eq!(pace.delay(now, true), MAX_HOLD);
     }

@@ -29,11 +29,16 @@ pub(super) struct WithGraphs {
 
 impl WithGraphs {
     pub(super) fn new(webhook: Webhook) -> Self {
-        WithGraphs { webhook, files: VecDeque::new() }
+        WithGraphs {
+            webhook,
+            files: VecDeque::new(),
+        }
     }
 
     fn has(&self, message: &str, file: Attached) -> bool {
-        self.files.iter().any(|(id, attached)| id == message && *attached == file)
+        self.files
+            .iter()
+            .any(|(id, attached)| id == message && *attached == file)
     }
 
     fn remember(&mut self, message: &str, file: Attached) {
@@ -55,9 +60,16 @@ impl Transport for WithGraphs {
     async fn send(&mut self, notification: &Notification, draft: Draft) -> Delivery {
         let message = draft.discord();
         drop(draft);
-        let keeps_graph = notification.edits.as_ref().is_some_and(|id| self.has(id, Attached::Graph));
-        let delivery = self.webhook.send_message(notification, &message, keeps_graph).await;
-        if let (Outcome::Delivered { remote_id, .. }, Some(_)) = (&delivery.outcome, &message.attachment)
+        let keeps_graph = notification
+            .edits
+            .as_ref()
+            .is_some_and(|id| self.has(id, Attached::Graph));
+        let delivery = self
+            .webhook
+            .send_message(notification, &message, keeps_graph)
+            .await;
+        if let (Outcome::Delivered { remote_id, .. }, Some(_)) =
+            (&delivery.outcome, &message.attachment)
             && let Some(id) = notification.edits.as_ref().or(remote_id.as_ref())
         {
             self.remember(id, Attached::List);
@@ -76,7 +88,12 @@ impl Transport for WithGraphs {
 
     async fn add_graph(&mut self, message: &Posted, png: Bytes) -> Result<(), Outcome> {
         self.remember(&message.id, Attached::Graph);
-        match self.webhook.request(Some(&message.id), request::graph(png), false).await.outcome {
+        match self
+            .webhook
+            .request(Some(&message.id), request::graph(png), false)
+            .await
+            .outcome
+        {
             Outcome::Delivered { .. } => Ok(()),
             failure => Err(failure),
         }

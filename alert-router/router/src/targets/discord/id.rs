@@ -1,4 +1,5 @@
-//! Ids of Discord in the configuration, with or without quotes. Helm and JSON tools round a number with so many digits.
+//! Ids of Discord in the configuration, with or without quotes. Helm and JSON tools round a number
+//! with so many digits.
 
 use serde::{Deserialize, Deserializer};
 
@@ -11,14 +12,17 @@ impl TryFrom<String> for Id {
     type Error = String;
 
     fn try_from(text: String) -> Result<Id, String> {
-        text.parse()
-            .map(Id)
-            .map_err(|_| format!("expected the digits of a Discord id, such as \"123456789012345678\": `{text}`"))
+        text.parse().map(Id).map_err(|_| {
+            format!("expected the digits of a Discord id, such as \"123456789012345678\": `{text}`")
+        })
     }
 }
 
 pub(super) fn list<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<u64>, D::Error> {
-    Ok(Vec::deserialize(input)?.into_iter().map(|Id(id)| id).collect())
+    Ok(Vec::deserialize(input)?
+        .into_iter()
+        .map(|Id(id)| id)
+        .collect())
 }
 
 pub(super) fn optional<'de, D: Deserializer<'de>>(input: D) -> Result<Option<u64>, D::Error> {
@@ -36,13 +40,23 @@ mod tests {
         let read = |id| {
             parse::<Discord>(
                 "",
-                &format!("{{webhook_url_file: /a, thread_id: {id}, mentions: {{critical: {{roles: [{id}]}}}}}}"),
+                &format!(
+                    "{{webhook_url_file: /a, thread_id: {id}, mentions: {{critical: {{roles: [{id}]}}}}}}"
+                ),
             )
         };
         for id in ["1234567890123456789", "'1234567890123456789'"] {
             let (discord, id) = (read(id).unwrap(), 1_234_567_890_123_456_789);
-            assert_eq!((discord.thread_id, discord.mentions.critical.roles), (Some(id), vec![id]));
+            assert_eq!(
+                (discord.thread_id, discord.mentions.critical.roles),
+                (Some(id), vec![id])
+            );
         }
-        assert!(read("1.2345678901234568e+18").unwrap_err().to_string().contains("digits of a Discord id"));
+        assert!(
+            read("1.2345678901234568e+18")
+                .unwrap_err()
+                .to_string()
+                .contains("digits of a Discord id")
+        );
     }
 }

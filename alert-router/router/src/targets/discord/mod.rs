@@ -1,8 +1,9 @@
 //! Discord webhooks as notification targets.
 //!
-//! [`webhook_url`] parses the URL, [`request`] makes the JSON and sends it, [`response`] reads status, headers
-//! (`Retry-After`, `X-RateLimit-…`) and error code, and [`rate_limiter`] says when the next request may follow. serenity's
-//! own HTTP client is not used: it drops `Retry-After` and prints tokens in its errors.
+//! [`webhook_url`] parses the URL, [`request`] makes the JSON and sends it, [`response`] reads
+//! status, headers (`Retry-After`, `X-RateLimit-…`) and error code, and [`rate_limiter`] says when
+//! the next request may follow. serenity's own HTTP client is not used: it drops `Retry-After` and
+//! prints tokens in its errors.
 
 mod graph;
 mod id;
@@ -77,29 +78,54 @@ pub struct Mention {
 
 impl Section for BTreeMap<String, Discord> {
     fn targets(&self) -> Vec<(&str, Target)> {
-        let can = Capabilities { edit: true, attach: true, thread: false, greylisting: false };
+        let can = Capabilities {
+            edit: true,
+            attach: true,
+            thread: false,
+            greylisting: false,
+        };
         let mentions = |discord: &Discord| {
-            [Severity::Critical, Severity::Warning].map(|severity| (severity, discord.mentions(severity))).into()
+            [Severity::Critical, Severity::Warning]
+                .map(|severity| (severity, discord.mentions(severity)))
+                .into()
         };
         self.iter()
-            .map(|(name, discord)| (name.as_str(), Target { can, mentions: mentions(discord), silent: false }))
+            .map(|(name, discord)| {
+                (
+                    name.as_str(),
+                    Target {
+                        can,
+                        mentions: mentions(discord),
+                        silent: false,
+                    },
+                )
+            })
             .collect()
     }
 
     fn secret_files(&self) -> Vec<&SecretFile> {
-        self.values().map(|discord| &discord.webhook_url_file).collect()
+        self.values()
+            .map(|discord| &discord.webhook_url_file)
+            .collect()
     }
 
     fn certificate_files(&self) -> Vec<&Path> {
-        self.values().filter_map(|discord| discord.extra_root_file.as_deref()).collect()
+        self.values()
+            .filter_map(|discord| discord.extra_root_file.as_deref())
+            .collect()
     }
 
     fn start(&self, workers: &mut Workers) -> Result<()> {
         start(self, workers).map(drop)
     }
 
-    fn check<'a>(&'a self, credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-        check_each("discord", self, async |discord| discord.check(credentials).await)
+    fn check<'a>(
+        &'a self,
+        credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+        check_each("discord", self, async |discord| {
+            discord.check(credentials).await
+        })
     }
 
     fn send_test<'a>(
@@ -108,16 +134,27 @@ impl Section for BTreeMap<String, Discord> {
         test: &'a TestMessage,
         credentials: &'a Credentials,
     ) -> BoxFuture<'a, Result<()>> {
-        Box::pin(async move { self.get(name).context("no such target")?.send_test(test, credentials).await })
+        Box::pin(async move {
+            self.get(name)
+                .context("no such target")?
+                .send_test(test, credentials)
+                .await
+        })
     }
 }
 
-/// Starts the workers, and returns their webhooks. Other requests through these keep the same rate limits.
-pub(crate) fn start(section: &BTreeMap<String, Discord>, workers: &mut Workers) -> Result<Vec<transport::Webhook>> {
+/// Starts the workers, and returns their webhooks. Other requests through these keep the same rate
+/// limits.
+pub(crate) fn start(
+    section: &BTreeMap<String, Discord>,
+    workers: &mut Workers,
+) -> Result<Vec<transport::Webhook>> {
     let limiter = transport::restored_limiter(&workers.rate_limits, &workers.shared.clock);
     let mut webhooks = Vec::new();
     for (name, discord) in section {
-        let client = discord.client(&workers.credentials).with_context(|| format!("discord.{name}"))?;
+        let client = discord
+            .client(&workers.credentials)
+            .with_context(|| format!("discord.{name}"))?;
         let webhook = transport::Webhook {
             name: name.clone(),
             url_file: discord.webhook_url_file.clone(),
@@ -147,7 +184,8 @@ impl Discord {
     fn client(&self, credentials: &Credentials) -> Result<Client> {
         let extra_roots = credentials.certificate(self.extra_root_file.as_deref());
         // Discord requires this form.
-        let home = gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
+        let home =
+            gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
         let user_agent = format!("DiscordBot ({home}, {})", env!("CARGO_PKG_VERSION"));
         let proxies = Proxies::from_environment(&environment);
         let settings = Settings {
@@ -162,13 +200,17 @@ impl Discord {
 
     fn url(&self, credentials: &Credentials) -> Result<WebhookUrl> {
         let file = &self.webhook_url_file;
-        let secret = credentials.secrets.get(file).with_context(|| format!("{file} was not read"))?;
+        let secret = credentials
+            .secrets
+            .get(file)
+            .with_context(|| format!("{file} was not read"))?;
         WebhookUrl::parse(&secret, self.thread_id).with_context(|| file.to_string())
     }
 
     async fn check(&self, credentials: &Credentials) -> Result<String> {
         let url = self.url(credentials)?;
-        self.request(Method::GET, &url.lookup(), None, credentials).await?;
+        self.request(Method::GET, &url.lookup(), None, credentials)
+            .await?;
         Ok(format!("the webhook {} exists", url.id()))
     }
 
@@ -177,11 +219,20 @@ impl Discord {
         let mut message = test.message.discord.clone();
         let mentions = self.mentions(test.severity);
         message.silent = test.severity == Severity::Info;
-        message.content.extend(mentions.roles.iter().map(|id| format!(" <@&{id}>")));
-        message.content.extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
+        message
+            .content
+            .extend(mentions.roles.iter().map(|id| format!(" <@&{id}>")));
+        message
+            .content
+            .extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
         message.mentions = mentions;
-        let (body, to) = (request::create(&message)?, url.create(!message.links.is_empty()));
-        self.request(Method::POST, &to, Some(body), credentials).await.map(drop)
+        let (body, to) = (
+            request::create(&message)?,
+            url.create(!message.links.is_empty()),
+        );
+        self.request(Method::POST, &to, Some(body), credentials)
+            .await
+            .map(drop)
     }
 
     /// Sends a request that must succeed. The error says what to do and contains no secret.
@@ -193,7 +244,9 @@ impl Discord {
         credentials: &Credentials,
     ) -> Result<(response::Response, Bytes)> {
         let reason = match exchange(&self.client(credentials)?, method, url, body).await {
-            Ok((response, body)) if (200..300).contains(&response.status) => return Ok((response, body)),
+            Ok((response, body)) if (200..300).contains(&response.status) => {
+                return Ok((response, body));
+            }
             Ok((response, _)) => response::remedy(&response, &self.webhook_url_file),
             Err(failure) => failure.reason,
         };

@@ -1,8 +1,9 @@
 //! Two limits that Discord does not announce before they are exceeded.
 //!
-//! A channel takes 30 new messages a minute from webhooks and refuses the others for the rest of the minute. Twenty of them
-//! are for everything, ten are kept for critical alerts and spaced so that they last ([`MessageQuota`]). And an IP address
-//! with 10,000 answers of 401, 403 or 429 within 10 minutes is banned ([`CircuitBreaker`]).
+//! A channel takes 30 new messages a minute from webhooks and refuses the others for the rest of
+//! the minute. Twenty of them are for everything, ten are kept for critical alerts and spaced so
+//! that they last ([`MessageQuota`]). And an IP address with 10,000 answers of 401, 403 or 429
+//! within 10 minutes is banned ([`CircuitBreaker`]).
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -44,27 +45,42 @@ impl MessageQuota {
     pub fn ready_at(&self, critical: bool) -> Duration {
         let full = self.room_after(MOST_MESSAGES);
         let shared = self.room_after(SHARED);
-        let spaced = self.sent.back().map_or(Duration::ZERO, |last| *last + SPACING);
-        if critical { full.max(shared.min(spaced)) } else { shared }
+        let spaced = self
+            .sent
+            .back()
+            .map_or(Duration::ZERO, |last| *last + SPACING);
+        if critical {
+            full.max(shared.min(spaced))
+        } else {
+            shared
+        }
     }
 
     /// Whether few messages are left.
     #[must_use]
     pub fn is_low(&self, now: Duration) -> bool {
-        self.sent.iter().filter(|sent| now.saturating_sub(**sent) < MINUTE).count() >= MANY
+        self.sent
+            .iter()
+            .filter(|sent| now.saturating_sub(**sent) < MINUTE)
+            .count()
+            >= MANY
     }
 
     /// When fewer than `count` messages will have left within a minute.
     fn room_after(&self, count: usize) -> Duration {
-        let oldest = self.sent.len().checked_sub(count).and_then(|place| self.sent.get(place));
+        let oldest = self
+            .sent
+            .len()
+            .checked_sub(count)
+            .and_then(|place| self.sent.get(place));
         oldest.map_or(Duration::ZERO, |oldest| *oldest + MINUTE + MARGIN)
     }
 }
 
 /// The window in which Discord counts invalid requests.
 const BAN_WINDOW: Duration = Duration::from_secs(600);
-/// The most invalid requests of this process in one [`BAN_WINDOW`]: a twentieth of what leads to a ban, because other
-/// programs may share the IP address.
+/// The most invalid requests of this process in one [`BAN_WINDOW`]: a twentieth of what leads to a
+/// ban, because other programs may share the IP address.
 const MOST_INVALID: usize = 500;
 
 /// Stops all requests before Discord bans this IP address.
@@ -115,10 +131,21 @@ mod tests {
                 sent.push(now);
             }
         }
-        let within = |from: &Duration| sent.iter().filter(|at| (*from..*from + MINUTE).contains(*at)).count();
-        assert!(sent.iter().map(within).max() <= Some(MOST_MESSAGES), "Discord would refuse one");
+        let within = |from: &Duration| {
+            sent.iter()
+                .filter(|at| (*from..*from + MINUTE).contains(*at))
+                .count()
+        };
+        assert!(
+            sent.iter().map(within).max() <= Some(MOST_MESSAGES),
+            "Discord would refuse one"
+        );
         assert!(longest <= SPACING, "{longest:?}");
-        assert!(sent.len() > 200, "and the others get through: {}", sent.len());
+        assert!(
+            sent.len() > 200,
+            "and the others get through: {}",
+            sent.len()
+        );
     }
 
     #[test]
@@ -128,7 +155,13 @@ mod tests {
             quota.sent(Duration::from_secs(second));
             quota.take_back();
         }
-        assert_eq!((quota.ready_at(false), quota.is_low(Duration::from_secs(100))), (Duration::ZERO, false));
+        assert_eq!(
+            (
+                quota.ready_at(false),
+                quota.is_low(Duration::from_secs(100))
+            ),
+            (Duration::ZERO, false)
+        );
     }
 
     #[test]
@@ -141,8 +174,15 @@ mod tests {
             breaker.invalid(now);
             times.push(now);
         }
-        let worst =
-            times.iter().map(|start| times.iter().filter(|t| **t >= *start && **t < *start + BAN_WINDOW).count()).max();
+        let worst = times
+            .iter()
+            .map(|start| {
+                times
+                    .iter()
+                    .filter(|t| **t >= *start && **t < *start + BAN_WINDOW)
+                    .count()
+            })
+            .max();
         assert_eq!(worst, Some(MOST_INVALID));
     }
 

@@ -1,12 +1,14 @@
 //! When the next request may be sent to Discord without exceeding a rate limit.
 //!
-//! Time is an argument (monotonic), so nothing sleeps here and nothing is sent. The transport asks [`RateLimiter::ready_at`]
-//! before each request, reports the request with [`RateLimiter::sent`] and the response with [`RateLimiter::learn`].
+//! Time is an argument (monotonic), so nothing sleeps here and nothing is sent. The transport asks
+//! [`RateLimiter::ready_at`] before each request, reports the request with [`RateLimiter::sent`]
+//! and the response with [`RateLimiter::learn`].
 //!
-//! Sources: Discord's "Rate Limits" page (buckets, `Retry-After`, scopes, 10,000 invalid requests in 10 minutes), and
-//! community figures where that page is silent (5 requests in 2 s per webhook, 3 edits in 6 s of messages older than
-//! an hour). An announced limit is kept exactly, plus [`MARGIN`]. After a 429 that announces nothing all requests wait for at
-//! least [`FLOOR`], doubled each time.
+//! Sources: Discord's "Rate Limits" page (buckets, `Retry-After`, scopes, 10,000 invalid requests
+//! in 10 minutes), and community figures where that page is silent (5 requests in 2 s per webhook,
+//! 3 edits in 6 s of messages older than an hour). An announced limit is kept exactly, plus
+//! [`MARGIN`]. After a 429 that announces nothing all requests wait for at least [`FLOOR`], doubled
+//! each time.
 
 use std::collections::{HashMap, VecDeque};
 use std::time::Duration;
@@ -39,7 +41,8 @@ pub enum Route {
 }
 
 impl Route {
-    /// The name of the route's bucket until Discord gives it another one. It is stored in the journal.
+    /// The name of the route's bucket until Discord gives it another one. It is stored in the
+    /// journal.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -53,7 +56,9 @@ impl Route {
     /// The route of a [`Route::word`].
     #[must_use]
     pub fn from_word(word: &str) -> Option<Self> {
-        [Route::Create, Route::Edit, Route::OldEdit, Route::Lookup].into_iter().find(|route| route.word() == word)
+        [Route::Create, Route::Edit, Route::OldEdit, Route::Lookup]
+            .into_iter()
+            .find(|route| route.word() == word)
     }
 }
 
@@ -71,7 +76,11 @@ struct Bucket {
 
 impl Bucket {
     fn ready_at(&self) -> Duration {
-        if self.remaining == Some(0) { self.reset.max(self.blocked) } else { self.blocked }
+        if self.remaining == Some(0) {
+            self.reset.max(self.blocked)
+        } else {
+            self.blocked
+        }
     }
 }
 
@@ -101,7 +110,8 @@ pub struct RateLimiter {
 }
 
 impl RateLimiter {
-    /// When a message may be sent: as [`RateLimiter::ready_at`], and a new one within the [`MessageQuota`].
+    /// When a message may be sent: as [`RateLimiter::ready_at`], and a new one within the
+    /// [`MessageQuota`].
     #[must_use]
     pub fn message_at(&self, webhook: &str, route: Route, critical: bool) -> Duration {
         let quota = self.quotas.get(webhook).filter(|_| route == Route::Create);
@@ -112,34 +122,56 @@ impl RateLimiter {
     /// Whether only few new messages may still be sent in this minute.
     #[must_use]
     pub fn is_low(&self, now: Duration, webhook: &str) -> bool {
-        self.quotas.get(webhook).is_some_and(|quota| quota.is_low(now))
+        self.quotas
+            .get(webhook)
+            .is_some_and(|quota| quota.is_low(now))
     }
 
     /// The earliest time at which a request exceeds no known limit.
     #[must_use]
     pub fn ready_at(&self, webhook: &str, route: Route) -> Duration {
-        let bucket = self.buckets.get(&self.key(webhook, route)).map_or(Duration::ZERO, Bucket::ready_at);
+        let bucket = self
+            .buckets
+            .get(&self.key(webhook, route))
+            .map_or(Duration::ZERO, Bucket::ready_at);
         let burst = window_opens(self.recent.get(webhook), WEBHOOK_BURST, WEBHOOK_WINDOW);
         let old = match route {
-            Route::OldEdit => window_opens(self.old_edits.get(webhook), OLD_EDIT_BURST, OLD_EDIT_WINDOW),
+            Route::OldEdit => {
+                window_opens(self.old_edits.get(webhook), OLD_EDIT_BURST, OLD_EDIT_WINDOW)
+            }
             _ => Duration::ZERO,
         };
-        bucket.max(burst).max(old).max(self.global).max(self.breaker.closes_at())
+        bucket
+            .max(burst)
+            .max(old)
+            .max(self.global)
+            .max(self.breaker.closes_at())
     }
 
     /// A request is sent now.
     pub fn sent(&mut self, now: Duration, webhook: &str, route: Route) {
-        remember(self.recent.entry(webhook.to_owned()).or_default(), now, WEBHOOK_BURST);
+        remember(
+            self.recent.entry(webhook.to_owned()).or_default(),
+            now,
+            WEBHOOK_BURST,
+        );
         if route == Route::Create {
             self.quotas.entry(webhook.to_owned()).or_default().sent(now);
         }
         if route == Route::OldEdit {
-            remember(self.old_edits.entry(webhook.to_owned()).or_default(), now, OLD_EDIT_BURST);
+            remember(
+                self.old_edits.entry(webhook.to_owned()).or_default(),
+                now,
+                OLD_EDIT_BURST,
+            );
         }
         let key = self.key(webhook, route);
         if let Some(bucket) = self.buckets.get_mut(&key) {
-            bucket.remaining =
-                if now >= bucket.reset { None } else { bucket.remaining.map(|left| left.saturating_sub(1)) };
+            bucket.remaining = if now >= bucket.reset {
+                None
+            } else {
+                bucket.remaining.map(|left| left.saturating_sub(1))
+            };
         }
     }
 
@@ -147,19 +179,28 @@ impl RateLimiter {
     pub fn take_back(&mut self, webhook: &str, route: Route) {
         self.recent.get_mut(webhook).and_then(VecDeque::pop_back);
         match route {
-            Route::Create => self.quotas.entry(webhook.to_owned()).or_default().take_back(),
+            Route::Create => self
+                .quotas
+                .entry(webhook.to_owned())
+                .or_default()
+                .take_back(),
             Route::OldEdit => drop(self.old_edits.get_mut(webhook).and_then(VecDeque::pop_back)),
             Route::Edit | Route::Lookup => {}
         }
         let key = self.key(webhook, route);
-        if let Some(left) = self.buckets.get_mut(&key).and_then(|bucket| bucket.remaining.as_mut()) {
+        if let Some(left) = self
+            .buckets
+            .get_mut(&key)
+            .and_then(|bucket| bucket.remaining.as_mut())
+        {
             *left += 1;
         }
     }
 
     /// Learns from the response to the last request of this route.
     pub fn learn(&mut self, now: Duration, webhook: &str, route: Route, response: &Response) {
-        // Discord counts the 5 requests in 2 s when they arrive, which is later than they were sent.
+        // Discord counts the 5 requests in 2 s when they arrive, which is later than they were
+        // sent.
         if route != Route::Lookup
             && let Some(last) = self.recent.get_mut(webhook).and_then(VecDeque::back_mut)
         {
@@ -197,19 +238,30 @@ impl RateLimiter {
             None => return None,
         };
         let wait = until.checked_sub(now).filter(|wait| !wait.is_zero())?;
-        Some(RateLimit { webhook: webhook.to_owned(), route, remaining, wait })
+        Some(RateLimit {
+            webhook: webhook.to_owned(),
+            route,
+            remaining,
+            wait,
+        })
     }
 
     /// Restores a limit that was announced to an earlier process.
     pub fn restore(&mut self, now: Duration, known: &RateLimit) {
         let until = now + clamp(known.wait);
-        let bucket = self.buckets.entry(self.key(&known.webhook, known.route)).or_default();
+        let bucket = self
+            .buckets
+            .entry(self.key(&known.webhook, known.route))
+            .or_default();
         bucket.remaining = Some(known.remaining);
         bucket.reset = bucket.reset.max(until);
     }
 
     fn key(&self, webhook: &str, route: Route) -> (String, String) {
-        let name = self.names.get(&(webhook.to_owned(), route)).map_or(route.word(), String::as_str);
+        let name = self
+            .names
+            .get(&(webhook.to_owned(), route))
+            .map_or(route.word(), String::as_str);
         (webhook.to_owned(), name.to_owned())
     }
 

@@ -38,39 +38,58 @@ impl ReadMessage {
     /// It is no message.
     pub fn parse(body: &[u8]) -> Result<Self, serde_json::Error> {
         let mut fields: Map<String, Value> = serde_json::from_slice(body)?;
-        // Discord often extends these. A form that serenity does not know must not hide the reactions.
+        // Discord often extends these. A form that serenity does not know must not hide the
+        // reactions.
         for unused in ["attachments", "components", "embeds", "mentions"] {
             fields.insert(unused.to_owned(), Value::Array(Vec::new()));
         }
         fields.remove("thread");
-        let Message { content, reactions, .. } = serde_json::from_slice(&serde_json::to_vec(&fields)?)?;
-        let is_there =
-            |known: &Reaction| reactions.iter().any(|one| one.count > 0 && one.reaction_type.unicode_eq(known.emoji()));
-        Ok(ReadMessage { content, reactions: Reaction::ALL.iter().copied().filter(is_there).collect() })
+        let Message {
+            content, reactions, ..
+        } = serde_json::from_slice(&serde_json::to_vec(&fields)?)?;
+        let is_there = |known: &Reaction| {
+            reactions
+                .iter()
+                .any(|one| one.count > 0 && one.reaction_type.unicode_eq(known.emoji()))
+        };
+        Ok(ReadMessage {
+            content,
+            reactions: Reaction::ALL.iter().copied().filter(is_there).collect(),
+        })
     }
 }
 
 impl Webhook {
     /// Whether the rate limits allow [`Webhook::read`] now.
     pub(crate) fn has_room_for_read(&self) -> bool {
-        self.url().is_ok_and(|url| self.limiter().ready_at(url.id(), Route::Lookup) <= self.shared.clock.monotonic())
+        self.url().is_ok_and(|url| {
+            self.limiter().ready_at(url.id(), Route::Lookup) <= self.shared.clock.monotonic()
+        })
     }
 
-    /// Reads a message; `None` if it was deleted. No notification waits because of this, unless Discord's response asks for that.
+    /// Reads a message; `None` if it was deleted. No notification waits because of this, unless
+    /// Discord's response asks for that.
     pub(crate) async fn read(&self, id: &str) -> Result<Option<ReadMessage>> {
         let url = self.url().map_err(anyhow::Error::msg)?;
         let answer = request::exchange(&self.client, Method::GET, &url.edit(id, false), None).await;
         let (response, body) = answer.map_err(|failure| anyhow!(failure.reason))?;
         self.learn(&url, Route::Lookup, &response);
         match (response.status, response.code) {
-            (200, _) => Ok(Some(ReadMessage::parse(&body).context("read Discord's response")?)),
+            (200, _) => Ok(Some(
+                ReadMessage::parse(&body).context("read Discord's response")?,
+            )),
             (_, Some(UNKNOWN_MESSAGE)) => Ok(None),
             _ => bail!(response::remedy(&response, &self.url_file)),
         }
     }
 
     /// Replaces the last line of a short message, if it differs and the rate limits leave room.
-    pub(crate) async fn confirm(&self, id: &str, read: &ReadMessage, confirmation: &str) -> Result<()> {
+    pub(crate) async fn confirm(
+        &self,
+        id: &str,
+        read: &ReadMessage,
+        confirmation: &str,
+    ) -> Result<()> {
         match read.content.rsplit_once(SMALL_PRINT) {
             Some((text, last)) if last != confirmation && self.has_room_for_edit(id) => {
                 let body = request::text(&format!("{text}{SMALL_PRINT}{confirmation}"));
@@ -84,18 +103,41 @@ impl Webhook {
 impl Discord {
     /// Posts a test message, and waits a minute for a reaction to it.
     pub(crate) async fn try_reaction(&self, credentials: &Credentials) -> Result<Option<Reaction>> {
-        let (url, content) = (self.url(credentials)?, "🧪 React to this message with 👀 or 🔕".to_owned());
-        let body = request::create(&DiscordMessage { content, silent: true, ..DiscordMessage::default() })?;
-        let (posted, _) = self.request(Method::POST, &url.create(false), Some(body), credentials).await?;
-        let message = url.edit(&posted.message_id.context("Discord has not named the message")?, false);
+        let (url, content) = (
+            self.url(credentials)?,
+            "🧪 React to this message with 👀 or 🔕".to_owned(),
+        );
+        let body = request::create(&DiscordMessage {
+            content,
+            silent: true,
+            ..DiscordMessage::default()
+        })?;
+        let (posted, _) = self
+            .request(Method::POST, &url.create(false), Some(body), credentials)
+            .await?;
+        let message = url.edit(
+            &posted
+                .message_id
+                .context("Discord has not named the message")?,
+            false,
+        );
         let (reads, pause) = TEST_READS;
         for _ in 0..reads {
             tokio::time::sleep(pause).await;
-            let (_, body) = self.request(Method::GET, &message, None, credentials).await?;
-            if let Some(reaction) = ReadMessage::parse(&body).context("read Discord's response")?.reactions.pop_first()
+            let (_, body) = self
+                .request(Method::GET, &message, None, credentials)
+                .await?;
+            if let Some(reaction) = ReadMessage::parse(&body)
+                .context("read Discord's response")?
+                .reactions
+                .pop_first()
             {
-                let done = request::text(&format!("🧪 The router has seen your {}. Reactions work", reaction.emoji()));
-                self.request(Method::PATCH, &message, Some(done), credentials).await?;
+                let done = request::text(&format!(
+                    "🧪 The router has seen your {}. Reactions work",
+                    reaction.emoji()
+                ));
+                self.request(Method::PATCH, &message, Some(done), credentials)
+                    .await?;
                 return Ok(Some(reaction));
             }
         }

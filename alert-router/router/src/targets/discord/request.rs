@@ -8,8 +8,8 @@ use gjallarhorn_client::{Client, Method, Request};
 use gjallarhorn_engine::{DiscordMessage, Embed, Link, Mentions};
 use gjallarhorn_service::secret::Secret;
 use serenity::builder::{
-    CreateActionRow, CreateAllowedMentions, CreateAttachment, CreateButton, CreateEmbed, CreateEmbedFooter,
-    EditWebhookMessage, ExecuteWebhook,
+    CreateActionRow, CreateAllowedMentions, CreateAttachment, CreateButton, CreateEmbed,
+    CreateEmbedFooter, EditWebhookMessage, ExecuteWebhook,
 };
 use serenity::model::channel::MessageFlags;
 use serenity::model::id::{RoleId, UserId};
@@ -31,10 +31,14 @@ impl Body {
     /// A JSON body.
     #[must_use]
     pub fn json(bytes: Vec<u8>) -> Self {
-        Body { content_type: "application/json".into(), bytes: bytes.into() }
+        Body {
+            content_type: "application/json".into(),
+            bytes: bytes.into(),
+        }
     }
 
-    /// JSON and one text file as `multipart/form-data` (RFC 7578) with the parts `payload_json` and `files[0]`.
+    /// JSON and one text file as `multipart/form-data` (RFC 7578) with the parts `payload_json` and
+    /// `files[0]`.
     #[must_use]
     pub fn with_file(json: &[u8], name: &str, file: &[u8]) -> Self {
         Body::form(json, &File::text(name, file.to_vec()))
@@ -42,7 +46,10 @@ impl Body {
 
     fn form(json: &[u8], file: &File) -> Self {
         let (content_type, bytes) = form::encode(&[("payload_json", json)], "files[0]", file);
-        Body { content_type, bytes }
+        Body {
+            content_type,
+            bytes,
+        }
     }
 }
 
@@ -50,7 +57,12 @@ impl Body {
 ///
 /// # Errors
 /// [`NoResponse`].
-pub async fn send(client: &Client, method: Method, url: &Secret, body: Option<Body>) -> Result<Response, NoResponse> {
+pub async fn send(
+    client: &Client,
+    method: Method,
+    url: &Secret,
+    body: Option<Body>,
+) -> Result<Response, NoResponse> {
     Ok(exchange(client, method, url, body).await?.0)
 }
 
@@ -63,16 +75,32 @@ pub(super) async fn exchange(
 ) -> Result<(Response, Bytes), NoResponse> {
     let mut request = Request::new(method, url.reveal())?;
     if let Some(body) = body {
-        request = request.header("content-type", &body.content_type)?.body(body.bytes);
+        request = request
+            .header("content-type", &body.content_type)?
+            .body(body.bytes);
     }
     match client.send(request).await {
         Ok(response) => {
-            let header = |name: &str| response.headers.get(name).and_then(|value| value.to_str().ok());
-            Ok((Response::read(response.status, header, &response.body), response.body))
+            let header = |name: &str| {
+                response
+                    .headers
+                    .get(name)
+                    .and_then(|value| value.to_str().ok())
+            };
+            Ok((
+                Response::read(response.status, header, &response.body),
+                response.body,
+            ))
         }
         // The body was too large, but the status is known and that is enough.
         Err(error) => match error.status() {
-            Some(status) => Ok((Response { status, ..Response::default() }, Bytes::new())),
+            Some(status) => Ok((
+                Response {
+                    status,
+                    ..Response::default()
+                },
+                Bytes::new(),
+            )),
             None => Err(error.into()),
         },
     }
@@ -108,18 +136,24 @@ pub fn edit(message: &DiscordMessage) -> Result<Body, serde_json::Error> {
 /// The body of an edit that replaces the files of a message by a graph, and changes no text.
 pub(super) fn graph(png: Bytes) -> Body {
     let file = File::graph(png);
-    let json =
-        serde_json::json!({"attachments": [{"id": 0, "filename": file.name}], "allowed_mentions": {"parse": []}});
+    let json = serde_json::json!({"attachments": [{"id": 0, "filename": file.name}], "allowed_mentions": {"parse": []}});
     Body::form(json.to_string().as_bytes(), &file)
 }
 
 /// The body of an edit that changes only the text.
 pub(super) fn text(content: &str) -> Body {
-    Body::json(serde_json::json!({"content": content, "allowed_mentions": {"parse": []}}).to_string().into_bytes())
+    Body::json(
+        serde_json::json!({"content": content, "allowed_mentions": {"parse": []}})
+            .to_string()
+            .into_bytes(),
+    )
 }
 
 /// The same as [`edit`]. With `keeps_graph`, the file of the message stays unless there is a list.
-pub(super) fn edit_keeping(message: &DiscordMessage, keeps_graph: bool) -> Result<Body, serde_json::Error> {
+pub(super) fn edit_keeping(
+    message: &DiscordMessage,
+    keeps_graph: bool,
+) -> Result<Body, serde_json::Error> {
     let mut builder = EditWebhookMessage::new()
         .content(&message.content)
         .embeds(message.embed.iter().map(embed).collect())
@@ -127,7 +161,9 @@ pub(super) fn edit_keeping(message: &DiscordMessage, keeps_graph: bool) -> Resul
         .components(buttons(&message.links));
     // Without `attachments` the old files would stay, and an old list of alerts is misleading.
     builder = match &message.attachment {
-        Some(file) => builder.new_attachment(CreateAttachment::bytes(file.text.as_bytes(), &file.name)),
+        Some(file) => {
+            builder.new_attachment(CreateAttachment::bytes(file.text.as_bytes(), &file.name))
+        }
         None if keeps_graph => builder,
         None => builder.clear_attachments(),
     };
@@ -152,8 +188,15 @@ fn mentions(ids: &Mentions) -> CreateAllowedMentions {
 }
 
 fn buttons(links: &[Link]) -> Vec<CreateActionRow> {
-    let buttons: Vec<_> = links.iter().map(|link| CreateButton::new_link(&link.url).label(&link.label)).collect();
-    if buttons.is_empty() { Vec::new() } else { vec![CreateActionRow::Buttons(buttons)] }
+    let buttons: Vec<_> = links
+        .iter()
+        .map(|link| CreateButton::new_link(&link.url).label(&link.label))
+        .collect();
+    if buttons.is_empty() {
+        Vec::new()
+    } else {
+        vec![CreateActionRow::Buttons(buttons)]
+    }
 }
 
 fn embed(card: &Embed) -> CreateEmbed {
@@ -170,7 +213,10 @@ fn embed(card: &Embed) -> CreateEmbed {
     for field in &card.fields {
         embed = embed.field(&field.name, &field.value, field.inline);
     }
-    match card.timestamp.and_then(|at| Timestamp::from_unix_timestamp(at.secs()).ok()) {
+    match card
+        .timestamp
+        .and_then(|at| Timestamp::from_unix_timestamp(at.secs()).ok())
+    {
         Some(at) => embed.timestamp(at),
         None => embed,
     }
@@ -190,12 +236,22 @@ mod tests {
                 title: "Pool tank".into(),
                 description: "**Do:** replace it".into(),
                 color: 0xff_0000,
-                fields: vec![Field { name: "Pool".into(), value: "tank".into(), inline: true }],
+                fields: vec![Field {
+                    name: "Pool".into(),
+                    value: "tank".into(),
+                    inline: true,
+                }],
                 footer: "am · d1".into(),
                 timestamp: Some(gjallarhorn_engine::Timestamp::from_secs(1_790_000_000)),
             }),
-            links: vec![Link { label: "Runbook".into(), url: "https://example.org/r".into() }],
-            mentions: Mentions { roles: vec![5, 0], users: vec![] },
+            links: vec![Link {
+                label: "Runbook".into(),
+                url: "https://example.org/r".into(),
+            }],
+            mentions: Mentions {
+                roles: vec![5, 0],
+                users: vec![],
+            },
             ..DiscordMessage::default()
         }
     }
@@ -208,23 +264,41 @@ mod tests {
     fn a_new_message_is_whole_and_rings_only_who_it_names() {
         let sent = json_of(&create(&message()).expect("serialises"));
         assert_eq!(sent["content"], "🔴 odin: pool tank DEGRADED");
-        assert_eq!(sent["allowed_mentions"], json!({ "parse": [], "users": [], "roles": ["5"] }));
+        assert_eq!(
+            sent["allowed_mentions"],
+            json!({ "parse": [], "users": [], "roles": ["5"] })
+        );
         assert_eq!(sent["embeds"][0]["color"], 0xff_0000);
-        assert_eq!(sent["embeds"][0]["fields"][0], json!({ "name": "Pool", "value": "tank", "inline": true }));
+        assert_eq!(
+            sent["embeds"][0]["fields"][0],
+            json!({ "name": "Pool", "value": "tank", "inline": true })
+        );
         assert_eq!(sent["embeds"][0]["footer"]["text"], "am · d1");
-        assert_eq!(sent["components"][0]["components"][0]["url"], "https://example.org/r");
+        assert_eq!(
+            sent["components"][0]["components"][0]["url"],
+            "https://example.org/r"
+        );
         assert_eq!(sent.get("flags"), None);
     }
 
     #[test]
     fn a_silent_message_says_so() {
-        let silent = DiscordMessage { silent: true, ..message() };
-        assert_eq!(json_of(&create(&silent).expect("serialises"))["flags"], 4096);
+        let silent = DiscordMessage {
+            silent: true,
+            ..message()
+        };
+        assert_eq!(
+            json_of(&create(&silent).expect("serialises"))["flags"],
+            4096
+        );
     }
 
     #[test]
     fn an_edit_closes_mentions_and_clears_what_is_gone() {
-        let short = DiscordMessage { content: "✅ over".into(), ..DiscordMessage::default() };
+        let short = DiscordMessage {
+            content: "✅ over".into(),
+            ..DiscordMessage::default()
+        };
         let sent = json_of(&edit(&short).expect("serialises"));
         assert_eq!(sent["allowed_mentions"]["parse"], json!([]));
         for cleared in ["embeds", "components", "attachments"] {
@@ -234,11 +308,24 @@ mod tests {
 
     #[test]
     fn a_list_travels_as_a_file() {
-        let attachment = Some(Attachment { name: "alerts.txt".into(), text: "one\ntwo\n".into() });
-        let body = create(&DiscordMessage { attachment, ..message() }).expect("serialises");
+        let attachment = Some(Attachment {
+            name: "alerts.txt".into(),
+            text: "one\ntwo\n".into(),
+        });
+        let body = create(&DiscordMessage {
+            attachment,
+            ..message()
+        })
+        .expect("serialises");
         let text = String::from_utf8(body.bytes.to_vec()).expect("is text");
-        assert!(body.content_type.starts_with("multipart/form-data; boundary="));
-        assert!(text.contains("name=\"payload_json\"") && text.contains("name=\"files[0]\"; filename=\"alerts.txt\""));
+        assert!(
+            body.content_type
+                .starts_with("multipart/form-data; boundary=")
+        );
+        assert!(
+            text.contains("name=\"payload_json\"")
+                && text.contains("name=\"files[0]\"; filename=\"alerts.txt\"")
+        );
         assert!(text.contains("\r\n\r\none\ntwo\n\r\n--"));
         assert!(text.contains("\"filename\":\"alerts.txt\""));
     }

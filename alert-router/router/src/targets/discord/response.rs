@@ -1,8 +1,9 @@
-//! One response of Discord: what its status, headers and body say, and what that means for the message and the target.
+//! One response of Discord: what its status, headers and body say, and what that means for the
+//! message and the target.
 //!
-//! Source of the header names, of the error body (`{"message", "code", "retry_after", "global"}`) and of the codes: Discord's
-//! developer documentation, "Rate Limits" and "HTTP and JSON error codes". A proxy before Discord may answer without any of
-//! them.
+//! Source of the header names, of the error body (`{"message", "code", "retry_after", "global"}`)
+//! and of the codes: Discord's developer documentation, "Rate Limits" and "HTTP and JSON error
+//! codes". A proxy before Discord may answer without any of them.
 
 use std::time::Duration;
 
@@ -49,28 +50,46 @@ const LONGEST_NAME: usize = 128;
 const LONGEST_MESSAGE: usize = 200;
 
 impl Response {
-    /// Reads a response. `header` returns a header's value by its lower-case name; `body` may be anything.
+    /// Reads a response. `header` returns a header's value by its lower-case name; `body` may be
+    /// anything.
     pub fn read<'a>(status: u16, header: impl Fn(&str) -> Option<&'a str>, body: &[u8]) -> Self {
         let body: Body = serde_json::from_slice(body).unwrap_or_default();
         let scope = header("x-ratelimit-scope").map(short);
-        let waits = [header("retry-after").and_then(|text| text.trim().parse().ok()), body.retry_after];
+        let waits = [
+            header("retry-after").and_then(|text| text.trim().parse().ok()),
+            body.retry_after,
+        ];
         Response {
             status,
             remaining: header("x-ratelimit-remaining").and_then(|text| text.trim().parse().ok()),
-            reset_after: header("x-ratelimit-reset-after").and_then(|text| text.trim().parse().ok()).and_then(seconds),
+            reset_after: header("x-ratelimit-reset-after")
+                .and_then(|text| text.trim().parse().ok())
+                .and_then(seconds),
             bucket: header("x-ratelimit-bucket").map(short),
             retry_after: waits.into_iter().flatten().filter_map(seconds).max(),
             global: body.global == Some(true)
                 || scope.as_deref() == Some("global")
-                || header("x-ratelimit-global").is_some_and(|text| text.eq_ignore_ascii_case("true")),
+                || header("x-ratelimit-global")
+                    .is_some_and(|text| text.eq_ignore_ascii_case("true")),
             scope,
-            code: body.code.and_then(|code| code.as_u64()).and_then(|code| u32::try_from(code).ok()),
-            message: body.message.map(|text| text.chars().filter(|c| !c.is_control()).take(LONGEST_MESSAGE).collect()),
-            message_id: body.id.filter(|id| !id.is_empty() && id.len() <= 20 && id.bytes().all(|b| b.is_ascii_digit())),
+            code: body
+                .code
+                .and_then(|code| code.as_u64())
+                .and_then(|code| u32::try_from(code).ok()),
+            message: body.message.map(|text| {
+                text.chars()
+                    .filter(|c| !c.is_control())
+                    .take(LONGEST_MESSAGE)
+                    .collect()
+            }),
+            message_id: body.id.filter(|id| {
+                !id.is_empty() && id.len() <= 20 && id.bytes().all(|b| b.is_ascii_digit())
+            }),
         }
     }
 
-    /// Whether Discord counts this response towards the ban of our IP address (`shared` limits do not count).
+    /// Whether Discord counts this response towards the ban of our IP address (`shared` limits do
+    /// not count).
     #[must_use]
     pub fn counts_as_invalid(&self) -> bool {
         match self.status {
@@ -80,10 +99,14 @@ impl Response {
         }
     }
 
-    /// Whether a 429 says which limit was exceeded. One that does not comes from a proxy and applies to the whole IP address.
+    /// Whether a 429 says which limit was exceeded. One that does not comes from a proxy and
+    /// applies to the whole IP address.
     #[must_use]
     pub fn names_its_limit(&self) -> bool {
-        let named = self.bucket.is_some() || self.scope.is_some() || self.remaining.is_some() || self.global;
+        let named = self.bucket.is_some()
+            || self.scope.is_some()
+            || self.remaining.is_some()
+            || self.global;
         (named || self.code.is_some()) && (self.retry_after.is_some() || self.reset_after.is_some())
     }
 }
@@ -123,21 +146,38 @@ fn seconds(value: f64) -> Option<Duration> {
 pub fn outcome(answer: &Result<Response, NoResponse>, edit: bool) -> Outcome {
     match answer {
         Ok(response) => of_response(response, edit),
-        Err(failure) if failure.permanent => Outcome::Gone { reason: failure.reason.clone() },
-        Err(failure) if failure.ambiguous => Outcome::Ambiguous { reason: failure.reason.clone() },
-        Err(_) => Outcome::Retry { after: None, reason: "Discord unreachable".into() },
+        Err(failure) if failure.permanent => Outcome::Gone {
+            reason: failure.reason.clone(),
+        },
+        Err(failure) if failure.ambiguous => Outcome::Ambiguous {
+            reason: failure.reason.clone(),
+        },
+        Err(_) => Outcome::Retry {
+            after: None,
+            reason: "Discord unreachable".into(),
+        },
     }
 }
 
 fn of_response(response: &Response, edit: bool) -> Outcome {
     match (response.status, response.code) {
-        (200..=299, _) => Outcome::Delivered { remote_id: response.message_id.clone(), link: None },
-        (429, _) => Outcome::Retry { after: response.retry_after, reason: "Discord 429".into() },
+        (200..=299, _) => Outcome::Delivered {
+            remote_id: response.message_id.clone(),
+            link: None,
+        },
+        (429, _) => Outcome::Retry {
+            after: response.retry_after,
+            reason: "Discord 429".into(),
+        },
         // Discord itself is overloaded, or has sending switched off for everyone.
         (_, Some(130_000 | 40_004 | 40_062)) => later(response),
-        // 10008: a person deleted the message. 50083: its thread is archived, and a new message reopens it.
+        // 10008: a person deleted the message. 50083: its thread is archived, and a new message
+        // reopens it.
         (_, Some(10_008 | 50_083)) if edit => Outcome::MessageGone,
-        (_, Some(10_003 | 10_015 | 50_027 | 50_001 | 50_013 | 160_005 | 220_001..=220_003 | 40_067)) => gone(response),
+        (
+            _,
+            Some(10_003 | 10_015 | 50_027 | 50_001 | 50_013 | 160_005 | 220_001..=220_003 | 40_067),
+        ) => gone(response),
         (401, _) => gone(response),
         (404, None) if edit => Outcome::MessageGone,
         (404, _) => gone(response),
@@ -145,16 +185,23 @@ fn of_response(response: &Response, edit: bool) -> Outcome {
         (403, Some(_)) => gone(response),
         (403 | 408 | 425, None) | (500..=599, _) => later(response),
         (300..=399, _) => gone(response),
-        _ => Outcome::Refused { reason: describe(response) },
+        _ => Outcome::Refused {
+            reason: describe(response),
+        },
     }
 }
 
 fn later(response: &Response) -> Outcome {
-    Outcome::Retry { after: response.retry_after, reason: format!("Discord {}", response.status) }
+    Outcome::Retry {
+        after: response.retry_after,
+        reason: format!("Discord {}", response.status),
+    }
 }
 
 fn gone(response: &Response) -> Outcome {
-    Outcome::Gone { reason: describe(response) }
+    Outcome::Gone {
+        reason: describe(response),
+    }
 }
 
 /// `Discord 400 (50035: Invalid Form Body)`
@@ -172,9 +219,13 @@ pub fn describe(response: &Response) -> String {
 pub fn remedy(response: &Response, file: &SecretFile) -> String {
     match (response.status, response.code) {
         (404, None | Some(10_015)) => {
-            format!("Discord no longer knows this webhook: create a new one and put its URL into {file}")
+            format!(
+                "Discord no longer knows this webhook: create a new one and put its URL into {file}"
+            )
         }
-        (401, _) => format!("Discord refuses the token of this webhook: copy its URL again into {file}"),
+        (401, _) => {
+            format!("Discord refuses the token of this webhook: copy its URL again into {file}")
+        }
         _ => describe(response),
     }
 }
@@ -186,14 +237,23 @@ mod tests {
     fn read(status: u16, headers: &[(&str, &'static str)], body: &str) -> Response {
         Response::read(
             status,
-            |name| headers.iter().find(|(key, _)| *key == name).map(|(_, value)| *value),
+            |name| {
+                headers
+                    .iter()
+                    .find(|(key, _)| *key == name)
+                    .map(|(_, value)| *value)
+            },
             body.as_bytes(),
         )
     }
 
     #[test]
     fn the_longer_hint_wins() {
-        let response = read(429, &[("retry-after", "1")], r#"{"message":"slow","retry_after":1.337,"global":false}"#);
+        let response = read(
+            429,
+            &[("retry-after", "1")],
+            r#"{"message":"slow","retry_after":1.337,"global":false}"#,
+        );
         assert_eq!(response.retry_after, Some(Duration::from_millis(1337)));
         assert!(!response.global);
     }
@@ -208,19 +268,30 @@ mod tests {
     #[test]
     fn hostile_numbers_are_no_hint() {
         for value in ["-1", "NaN", "inf", "1e300", "soon"] {
-            assert_eq!(read(429, &[("retry-after", value)], "").retry_after, None, "{value}");
+            assert_eq!(
+                read(429, &[("retry-after", value)], "").retry_after,
+                None,
+                "{value}"
+            );
         }
     }
 
     #[test]
     fn only_digits_are_a_message_id() {
-        assert_eq!(read(200, &[], r#"{"id":"123"}"#).message_id.as_deref(), Some("123"));
+        assert_eq!(
+            read(200, &[], r#"{"id":"123"}"#).message_id.as_deref(),
+            Some("123")
+        );
         assert_eq!(read(200, &[], r#"{"id":"../../x"}"#).message_id, None);
     }
 
     #[test]
     fn old_edits_are_known_by_their_code() {
-        let response = read(429, &[], r#"{"code":30046,"message":"old","retry_after":0.5}"#);
+        let response = read(
+            429,
+            &[],
+            r#"{"code":30046,"message":"old","retry_after":0.5}"#,
+        );
         assert_eq!(response.code, Some(30046));
         assert!(response.names_its_limit());
     }
@@ -234,7 +305,11 @@ mod tests {
     }
 
     fn meaning(status: u16, code: Option<u32>, edit: bool) -> &'static str {
-        let response = Response { status, code, ..Response::default() };
+        let response = Response {
+            status,
+            code,
+            ..Response::default()
+        };
         crate::metrics::outcome_word(&outcome(&Ok(response), edit))
     }
 
@@ -262,15 +337,31 @@ mod tests {
             (502, None, false, "retry"),
             (503, Some(0), true, "retry"),
         ] {
-            assert_eq!(meaning(status, code, edit), wanted, "{status} {code:?} edit={edit}");
+            assert_eq!(
+                meaning(status, code, edit),
+                wanted,
+                "{status} {code:?} edit={edit}"
+            );
         }
     }
 
     #[test]
     fn no_response_is_ambiguous_only_after_the_request_was_sent() {
-        let failure = |ambiguous| Err(NoResponse { ambiguous, permanent: false, reason: "x".into() });
-        assert!(matches!(outcome(&failure(true), false), Outcome::Ambiguous { .. }));
-        assert!(matches!(outcome(&failure(false), false), Outcome::Retry { .. }));
+        let failure = |ambiguous| {
+            Err(NoResponse {
+                ambiguous,
+                permanent: false,
+                reason: "x".into(),
+            })
+        };
+        assert!(matches!(
+            outcome(&failure(true), false),
+            Outcome::Ambiguous { .. }
+        ));
+        assert!(matches!(
+            outcome(&failure(false), false),
+            Outcome::Retry { .. }
+        ));
     }
 
     #[test]
@@ -281,6 +372,9 @@ mod tests {
             message: Some("Invalid Form Body".into()),
             ..Response::default()
         };
-        assert_eq!(describe(&response), "Discord 400 (50035: Invalid Form Body)");
+        assert_eq!(
+            describe(&response),
+            "Discord 400 (50035: Invalid Form Body)"
+        );
     }
 }

@@ -44,18 +44,28 @@ pub struct Webhook {
 
 impl Transport for Webhook {
     fn delay(&self, notification: &Notification) -> Duration {
-        let Ok(url) = self.url() else { return Duration::ZERO };
+        let Ok(url) = self.url() else {
+            return Duration::ZERO;
+        };
         let critical = notification.severity == Severity::Critical && notification.announces();
-        let ready = self.limiter().message_at(url.id(), self.route(notification.edits.as_deref()), critical);
+        let ready = self.limiter().message_at(
+            url.id(),
+            self.route(notification.edits.as_deref()),
+            critical,
+        );
         ready.saturating_sub(self.shared.clock.monotonic())
     }
 
     fn combines(&self) -> bool {
-        self.url().is_ok_and(|url| self.limiter().is_low(self.shared.clock.monotonic(), url.id()))
+        self.url().is_ok_and(|url| {
+            self.limiter()
+                .is_low(self.shared.clock.monotonic(), url.id())
+        })
     }
 
     async fn send(&mut self, notification: &Notification, draft: Draft) -> Delivery {
-        self.send_message(notification, &draft.discord(), false).await
+        self.send_message(notification, &draft.discord(), false)
+            .await
     }
 }
 
@@ -68,23 +78,36 @@ impl Webhook {
         keeps_graph: bool,
     ) -> Delivery {
         let edits = notification.edits.as_deref();
-        let body = if edits.is_some() { request::edit_keeping(message, keeps_graph) } else { request::create(message) };
+        let body = if edits.is_some() {
+            request::edit_keeping(message, keeps_graph)
+        } else {
+            request::create(message)
+        };
         match body {
             Ok(body) => self.request(edits, body, !message.links.is_empty()).await,
-            Err(error) => Outcome::Refused { reason: format!("cannot be written as JSON: {error}") }.into(),
+            Err(error) => Outcome::Refused {
+                reason: format!("cannot be written as JSON: {error}"),
+            }
+            .into(),
         }
     }
 
     /// Whether an edit can be sent now, and there is no storm.
     pub(super) fn has_room_for_edit(&self, message: &str) -> bool {
         let (route, now) = (self.route(Some(message)), self.shared.clock.monotonic());
-        !self.combines() && self.url().is_ok_and(|url| self.limiter().ready_at(url.id(), route) <= now)
+        !self.combines()
+            && self
+                .url()
+                .is_ok_and(|url| self.limiter().ready_at(url.id(), route) <= now)
     }
 
     /// Whether a new message can be sent now, and there is no storm.
     pub(crate) fn has_room_for_message(&self) -> bool {
         let now = self.shared.clock.monotonic();
-        !self.combines() && self.url().is_ok_and(|url| self.limiter().message_at(url.id(), Route::Create, false) <= now)
+        !self.combines()
+            && self
+                .url()
+                .is_ok_and(|url| self.limiter().message_at(url.id(), Route::Create, false) <= now)
     }
 
     /// Sends the body of a new message, or of an edit of the message `edits`.
@@ -98,7 +121,8 @@ impl Webhook {
             Some(message) => (Method::PATCH, url.edit(message, buttons)),
             None => (Method::POST, url.create(buttons)),
         };
-        self.limiter().sent(self.shared.clock.monotonic(), url.id(), route);
+        self.limiter()
+            .sent(self.shared.clock.monotonic(), url.id(), route);
         let result = send(&self.client, method, &to, Some(body)).await;
         let rows = match &result {
             Ok(response) => self.learn(url, route, response),
@@ -110,18 +134,24 @@ impl Webhook {
             }
         };
         let outcome = match (response::outcome(&result, edits.is_some()), &result) {
-            (Outcome::Gone { .. }, Ok(response)) => {
-                Outcome::Gone { reason: response::remedy(response, &self.url_file) }
-            }
+            (Outcome::Gone { .. }, Ok(response)) => Outcome::Gone {
+                reason: response::remedy(response, &self.url_file),
+            },
             (other, _) => other,
         };
-        Delivery { outcome: self.scrubbed(outcome), rows }
+        Delivery {
+            outcome: self.scrubbed(outcome),
+            rows,
+        }
     }
 
-    /// Updates the rate limiter. Announced limits are written to the journal together with the outcome.
+    /// Updates the rate limiter. Announced limits are written to the journal together with the
+    /// outcome.
     pub(super) fn learn(&self, url: &WebhookUrl, route: Route, response: &Response) -> Vec<Entry> {
         if response.status == 429 {
-            self.shared.metrics.rate_limited(&self.name, response.scope.as_deref());
+            self.shared
+                .metrics
+                .rate_limited(&self.name, response.scope.as_deref());
         }
         let now = self.shared.clock.monotonic();
         let mut limiter = self.limiter();
@@ -143,16 +173,26 @@ impl Webhook {
     /// Removes secrets, because Discord's error messages may repeat the request.
     fn scrubbed(&self, outcome: Outcome) -> Outcome {
         match outcome {
-            Outcome::Refused { reason } => Outcome::Refused { reason: self.secrets.scrub(&reason) },
-            Outcome::Gone { reason } => Outcome::Gone { reason: self.secrets.scrub(&reason) },
-            Outcome::Ambiguous { reason } => Outcome::Ambiguous { reason: self.secrets.scrub(&reason) },
+            Outcome::Refused { reason } => Outcome::Refused {
+                reason: self.secrets.scrub(&reason),
+            },
+            Outcome::Gone { reason } => Outcome::Gone {
+                reason: self.secrets.scrub(&reason),
+            },
+            Outcome::Ambiguous { reason } => Outcome::Ambiguous {
+                reason: self.secrets.scrub(&reason),
+            },
             other => other,
         }
     }
 
     pub(super) fn url(&self) -> Result<WebhookUrl, String> {
-        let secret = self.secrets.get(&self.url_file).ok_or("the webhook URL was not read")?;
-        WebhookUrl::parse(&secret, self.thread).map_err(|error| format!("{}: {error}", self.url_file))
+        let secret = self
+            .secrets
+            .get(&self.url_file)
+            .ok_or("the webhook URL was not read")?;
+        WebhookUrl::parse(&secret, self.thread)
+            .map_err(|error| format!("{}: {error}", self.url_file))
     }
 
     fn route(&self, edits: Option<&str>) -> Route {
@@ -164,8 +204,14 @@ impl Webhook {
     }
 
     fn is_old(&self, message: &str) -> bool {
-        let made = message.parse::<u64>().map_or(0, |id| (id >> 22) + DISCORD_EPOCH_MS);
-        self.shared.clock.wall().saturating_sub(Duration::from_millis(made)) >= OLD
+        let made = message
+            .parse::<u64>()
+            .map_or(0, |id| (id >> 22) + DISCORD_EPOCH_MS);
+        self.shared
+            .clock
+            .wall()
+            .saturating_sub(Duration::from_millis(made))
+            >= OLD
     }
 
     pub(super) fn limiter(&self) -> std::sync::MutexGuard<'_, RateLimiter> {
@@ -173,16 +219,30 @@ impl Webhook {
     }
 }
 
-/// A limiter with the limits that were announced to an earlier process. None lasts longer than Discord asked for, even if
-/// the machine's clock was changed in between.
-pub(super) fn restored_limiter(buckets: &[StoredRateLimit], clock: &Clock) -> Arc<Mutex<RateLimiter>> {
+/// A limiter with the limits that were announced to an earlier process. None lasts longer than
+/// Discord asked for, even if the machine's clock was changed in between.
+pub(super) fn restored_limiter(
+    buckets: &[StoredRateLimit],
+    clock: &Clock,
+) -> Arc<Mutex<RateLimiter>> {
     let mut limiter = RateLimiter::default();
     let (now, wall) = (clock.monotonic(), clock.now());
     for bucket in buckets {
-        let Some(route) = Route::from_word(&bucket.route) else { continue };
-        let left = u64::try_from(bucket.until_ms.saturating_sub(wall.0).min(bucket.wait_ms)).unwrap_or(0);
+        let Some(route) = Route::from_word(&bucket.route) else {
+            continue;
+        };
+        let left =
+            u64::try_from(bucket.until_ms.saturating_sub(wall.0).min(bucket.wait_ms)).unwrap_or(0);
         let (webhook, remaining) = (bucket.webhook.clone(), bucket.remaining);
-        limiter.restore(now, &RateLimit { webhook, route, remaining, wait: Duration::from_millis(left) });
+        limiter.restore(
+            now,
+            &RateLimit {
+                webhook,
+                route,
+                remaining,
+                wait: Duration::from_millis(left),
+            },
+        );
     }
     Arc::new(Mutex::new(limiter))
 }

@@ -34,28 +34,47 @@ impl WebhookUrl {
     /// [`WebhookUrlError`].
     pub fn parse(secret: &Secret, thread: Option<u64>) -> Result<Self, WebhookUrlError> {
         let text = secret.reveal();
-        if text.chars().any(|letter| letter.is_whitespace() || letter.is_control()) {
+        if text
+            .chars()
+            .any(|letter| letter.is_whitespace() || letter.is_control())
+        {
             return Err(WebhookUrlError::Space);
         }
         let (base, query) = text.split_once('?').unwrap_or((text, ""));
         let base = base.trim_end_matches('/');
-        let (api, path) = base.split_once("/webhooks/").ok_or(WebhookUrlError::Shape)?;
+        let (api, path) = base
+            .split_once("/webhooks/")
+            .ok_or(WebhookUrlError::Shape)?;
         let (id, token) = path.split_once('/').ok_or(WebhookUrlError::Shape)?;
-        if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_digit()) || token.is_empty() || token.contains('/') {
+        if id.is_empty()
+            || !id.bytes().all(|byte| byte.is_ascii_digit())
+            || token.is_empty()
+            || token.contains('/')
+        {
             return Err(WebhookUrlError::Shape);
         }
-        let in_query = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == "thread_id");
+        let in_query =
+            form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == "thread_id");
         let in_query = in_query.and_then(|(_, id)| id.parse().ok());
-        // A copied URL has no version. Discord then answers in v6, where `Retry-After` is in milliseconds.
-        let is_version =
-            |rest: &str| rest.is_empty() || rest.strip_prefix("/v").is_some_and(|number| number.parse::<u8>().is_ok());
+        // A copied URL has no version. Discord then answers in v6, where `Retry-After` is in
+        // milliseconds.
+        let is_version = |rest: &str| {
+            rest.is_empty()
+                || rest
+                    .strip_prefix("/v")
+                    .is_some_and(|number| number.parse::<u8>().is_ok())
+        };
         let base = match api.rsplit_once("/api") {
             Some((server, rest)) if is_version(rest) && !server.ends_with('/') => {
                 format!("{server}/api/v10/webhooks/{path}")
             }
             _ => base.to_owned(),
         };
-        Ok(WebhookUrl { base: Secret::new(base), id: id.to_owned(), thread: thread.or(in_query) })
+        Ok(WebhookUrl {
+            base: Secret::new(base),
+            id: id.to_owned(),
+            thread: thread.or(in_query),
+        })
     }
 
     /// The webhook's id. It is no secret, and rate limits are kept by it.
@@ -64,7 +83,8 @@ impl WebhookUrl {
         &self.id
     }
 
-    /// The URL to post a new message to. Without `wait=true` Discord does not say whether it stored the message.
+    /// The URL to post a new message to. Without `wait=true` Discord does not say whether it stored
+    /// the message.
     #[must_use]
     pub fn create(&self, components: bool) -> Secret {
         self.with("", &[("wait", true), ("with_components", components)])
@@ -73,7 +93,10 @@ impl WebhookUrl {
     /// The URL to edit a message.
     #[must_use]
     pub fn edit(&self, message: &str, components: bool) -> Secret {
-        self.with(&format!("/messages/{message}"), &[("with_components", components)])
+        self.with(
+            &format!("/messages/{message}"),
+            &[("with_components", components)],
+        )
     }
 
     /// The URL to look up the webhook itself.
@@ -83,16 +106,23 @@ impl WebhookUrl {
     }
 
     fn with(&self, path: &str, flags: &[(&str, bool)]) -> Secret {
-        let flags = flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name, "true".to_owned()));
+        let flags = flags
+            .iter()
+            .filter(|(_, is_set)| *is_set)
+            .map(|(name, _)| (*name, "true".to_owned()));
         let thread = self.thread.map(|thread| ("thread_id", thread.to_string()));
-        let query = Serializer::new(String::new()).extend_pairs(flags.chain(thread)).finish();
+        let query = Serializer::new(String::new())
+            .extend_pairs(flags.chain(thread))
+            .finish();
         Secret::new(format!("{}{path}?{query}", self.base.reveal()).trim_end_matches('?'))
     }
 }
 
 impl fmt::Debug for WebhookUrl {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.debug_struct("WebhookUrl").field("id", &self.id).finish_non_exhaustive()
+        out.debug_struct("WebhookUrl")
+            .field("id", &self.id)
+            .finish_non_exhaustive()
     }
 }
 
@@ -107,17 +137,25 @@ mod tests {
     #[test]
     fn discord_is_always_asked_in_version_10() {
         for version in ["", "/v6", "/v10"] {
-            let address = read(&format!("https://discord.com/api{version}/webhooks/1/a")).expect("reads");
-            assert_eq!(address.lookup().reveal(), "https://discord.com/api/v10/webhooks/1/a");
+            let address =
+                read(&format!("https://discord.com/api{version}/webhooks/1/a")).expect("reads");
+            assert_eq!(
+                address.lookup().reveal(),
+                "https://discord.com/api/v10/webhooks/1/a"
+            );
         }
-        for other in ["https://api/webhooks/1/a", "https://api.example.org/webhooks/1/a"] {
+        for other in [
+            "https://api/webhooks/1/a",
+            "https://api.example.org/webhooks/1/a",
+        ] {
             assert_eq!(read(other).expect("reads").lookup().reveal(), other);
         }
     }
 
     #[test]
     fn an_address_has_an_id_and_a_token() {
-        let address = read("https://discord.com/api/v10/webhooks/12/abc-D_e/?thread_id=7").expect("reads");
+        let address =
+            read("https://discord.com/api/v10/webhooks/12/abc-D_e/?thread_id=7").expect("reads");
         assert_eq!(address.id(), "12");
         assert_eq!(
             address.create(true).reveal(),
@@ -131,16 +169,25 @@ mod tests {
 
     #[test]
     fn other_shapes_are_refused_without_being_repeated() {
-        for text in
-            ["", "https://discord.com/", "https://x/webhooks/a/tok", "https://x/webhooks/1", "https://x/webhooks/1/a/b"]
-        {
+        for text in [
+            "",
+            "https://discord.com/",
+            "https://x/webhooks/a/tok",
+            "https://x/webhooks/1",
+            "https://x/webhooks/1/a/b",
+        ] {
             assert_eq!(read(text), Err(WebhookUrlError::Shape), "{text}");
         }
-        assert_eq!(read("https://x/webhooks/1/to ken"), Err(WebhookUrlError::Space));
+        assert_eq!(
+            read("https://x/webhooks/1/to ken"),
+            Err(WebhookUrlError::Space)
+        );
     }
 
     #[test]
     fn debug_shows_no_token() {
-        assert!(!format!("{:?}", read("https://x/webhooks/1/token").expect("reads")).contains("token"));
+        assert!(
+            !format!("{:?}", read("https://x/webhooks/1/token").expect("reads")).contains("token")
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The bytes of a mail.
 //!
-//! Source of the headers: RFC 5322 (Message-ID, In-Reply-To, References), RFC 2919 (List-Id), RFC 3834
-//! (Auto-Submitted), and Microsoft's `X-Auto-Response-Suppress`, which keeps Exchange from sending out-of-office replies.
+//! Source of the headers: RFC 5322 (Message-ID, In-Reply-To, References), RFC 2919 (List-Id), RFC
+//! 3834 (Auto-Submitted), and Microsoft's `X-Auto-Response-Suppress`, which keeps Exchange from
+//! sending out-of-office replies.
 
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -22,7 +23,8 @@ pub struct Mail {
     pub id: String,
 }
 
-/// Writes a mail. The same message gets the same Message-ID, so a mail reader shows a retry only once.
+/// Writes a mail. The same message gets the same Message-ID, so a mail reader shows a retry only
+/// once.
 ///
 /// # Errors
 /// An address or a header that lettre does not accept.
@@ -53,7 +55,14 @@ pub(super) fn write_with_graph(
         .message_id(Some(id(&message.message_id_seed)));
     if let Some(root) = message.references_seed.first() {
         builder = builder.in_reply_to(id(root));
-        builder = builder.references(message.references_seed.iter().map(id).collect::<Vec<_>>().join(" "));
+        builder = builder.references(
+            message
+                .references_seed
+                .iter()
+                .map(id)
+                .collect::<Vec<_>>()
+                .join(" "),
+        );
     }
     for (name, value) in headers(domain, message.importance) {
         builder = builder.raw_header(HeaderValue::new(name, value));
@@ -62,20 +71,29 @@ pub(super) fn write_with_graph(
         None => MultiPart::alternative_plain_html(message.text.clone(), message.html.clone()),
         Some((png, content_type)) => {
             let id = format!("graph.{}@{domain}", id_part(&message.message_id_seed));
-            let image = format!("</h1>\n<p><img src=\"cid:{id}\" alt=\"Graph\" style=\"max-width:100%\"></p>");
+            let image = format!(
+                "</h1>\n<p><img src=\"cid:{id}\" alt=\"Graph\" style=\"max-width:100%\"></p>"
+            );
             let html = SinglePart::html(message.html.replacen("</h1>", &image, 1));
-            let graph = Attachment::new_inline_with_name(id, "graph.png".into()).body(png.to_vec(), content_type);
+            let graph = Attachment::new_inline_with_name(id, "graph.png".into())
+                .body(png.to_vec(), content_type);
             let related = MultiPart::related().singlepart(html).singlepart(graph);
-            MultiPart::alternative().singlepart(SinglePart::plain(message.text.clone())).multipart(related)
+            MultiPart::alternative()
+                .singlepart(SinglePart::plain(message.text.clone()))
+                .multipart(related)
         }
     };
     let whole = builder.multipart(match &message.attachment {
         None => body,
-        Some(file) => MultiPart::mixed()
-            .multipart(body)
-            .singlepart(Attachment::new(file.name.clone()).body(file.text.clone(), ContentType::TEXT_PLAIN)),
+        Some(file) => MultiPart::mixed().multipart(body).singlepart(
+            Attachment::new(file.name.clone()).body(file.text.clone(), ContentType::TEXT_PLAIN),
+        ),
     })?;
-    Ok(Mail { envelope: whole.envelope().clone(), bytes: whole.formatted(), id: id(&message.message_id_seed) })
+    Ok(Mail {
+        envelope: whole.envelope().clone(),
+        bytes: whole.formatted(),
+        id: id(&message.message_id_seed),
+    })
 }
 
 fn headers(domain: &str, importance: Importance) -> [(HeaderName, String); 4] {
@@ -85,10 +103,22 @@ fn headers(domain: &str, importance: Importance) -> [(HeaderName, String); 4] {
         Importance::Low => "low",
     };
     [
-        (HeaderName::new_from_ascii_str("List-Id"), format!("Gjallarhorn alerts <gjallarhorn.{domain}>")),
-        (HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".into()),
-        (HeaderName::new_from_ascii_str("X-Auto-Response-Suppress"), "All".into()),
-        (HeaderName::new_from_ascii_str("Importance"), importance.into()),
+        (
+            HeaderName::new_from_ascii_str("List-Id"),
+            format!("Gjallarhorn alerts <gjallarhorn.{domain}>"),
+        ),
+        (
+            HeaderName::new_from_ascii_str("Auto-Submitted"),
+            "auto-generated".into(),
+        ),
+        (
+            HeaderName::new_from_ascii_str("X-Auto-Response-Suppress"),
+            "All".into(),
+        ),
+        (
+            HeaderName::new_from_ascii_str("Importance"),
+            importance.into(),
+        ),
     ]
 }
 
@@ -99,7 +129,9 @@ fn id_part(seed: &str) -> String {
 }
 
 fn one_line(text: &str) -> String {
-    text.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).collect()
+    text.chars()
+        .map(|letter| if letter.is_control() { ' ' } else { letter })
+        .collect()
 }
 
 #[cfg(test)]
@@ -119,10 +151,15 @@ mod tests {
     }
 
     fn bytes(message: &MailMessage) -> String {
-        let from = "Gjallarhorn <alerts@example.org>".parse().expect("an address");
+        let from = "Gjallarhorn <alerts@example.org>"
+            .parse()
+            .expect("an address");
         let to = "me@example.net".parse().expect("an address");
         let mail = write(message, &from, &to, Duration::from_secs(1_790_000_000)).expect("a mail");
-        assert_eq!(mail.envelope.to(), ["me@example.net".parse::<Address>().expect("an address")]);
+        assert_eq!(
+            mail.envelope.to(),
+            ["me@example.net".parse::<Address>().expect("an address")]
+        );
         String::from_utf8(mail.bytes).expect("is text")
     }
 
@@ -147,30 +184,56 @@ mod tests {
     #[test]
     fn a_long_list_is_attached_as_a_text_file() {
         let list = "firing: pool tank\nfiring: pool backup\n";
-        let attachment = Some(gjallarhorn_engine::Attachment { name: "alerts.txt".into(), text: list.into() });
-        let text = bytes(&MailMessage { attachment, ..message() });
-        let (mail, file) = text.split_once("Content-Disposition: attachment; filename=\"alerts.txt\"").expect("a file");
+        let attachment = Some(gjallarhorn_engine::Attachment {
+            name: "alerts.txt".into(),
+            text: list.into(),
+        });
+        let text = bytes(&MailMessage {
+            attachment,
+            ..message()
+        });
+        let (mail, file) = text
+            .split_once("Content-Disposition: attachment; filename=\"alerts.txt\"")
+            .expect("a file");
         assert!(
-            mail.contains("Content-Type: multipart/mixed;") && mail.contains("Content-Type: multipart/alternative;")
+            mail.contains("Content-Type: multipart/mixed;")
+                && mail.contains("Content-Type: multipart/alternative;")
         );
-        assert!(mail.trim_end().ends_with("text/plain; charset=utf-8") || file.contains("text/plain; charset=utf-8"));
-        assert!(file.contains("firing: pool tank\r\nfiring: pool backup\r\n"), "{file}");
+        assert!(
+            mail.trim_end().ends_with("text/plain; charset=utf-8")
+                || file.contains("text/plain; charset=utf-8")
+        );
+        assert!(
+            file.contains("firing: pool tank\r\nfiring: pool backup\r\n"),
+            "{file}"
+        );
     }
 
     #[test]
     fn a_hostile_subject_adds_no_header() {
-        assert!(!bytes(&message()).lines().any(|line| line.starts_with("Bcc:")));
+        assert!(
+            !bytes(&message())
+                .lines()
+                .any(|line| line.starts_with("Bcc:"))
+        );
     }
 
     #[test]
     fn the_first_mail_of_a_thread_refers_to_no_other() {
-        let text = bytes(&MailMessage { references_seed: vec![], ..message() });
+        let text = bytes(&MailMessage {
+            references_seed: vec![],
+            ..message()
+        });
         assert!(!text.contains("In-Reply-To") && !text.contains("References"));
     }
 
     #[test]
     fn the_same_message_gets_the_same_id() {
-        let id = |text: &str| text.lines().find(|line| line.starts_with("Message-ID")).map(str::to_owned);
+        let id = |text: &str| {
+            text.lines()
+                .find(|line| line.starts_with("Message-ID"))
+                .map(str::to_owned)
+        };
         assert_eq!(id(&bytes(&message())), id(&bytes(&message())));
     }
 }

@@ -1,7 +1,8 @@
 //! Mail recipients as notification targets. Each one gets its own SMTP transaction.
 //!
-//! [`message`] makes the bytes of a mail, [`smtp`] hands them to the server, [`smtp_error`] says what a failure means. There is
-//! never more than one recipient per transaction, because a server that refuses one must not keep the others waiting.
+//! [`message`] makes the bytes of a mail, [`smtp`] hands them to the server, [`smtp_error`] says
+//! what a failure means. There is never more than one recipient per transaction, because a server
+//! that refuses one must not keep the others waiting.
 
 pub mod message;
 mod recipients;
@@ -85,13 +86,35 @@ struct WrittenServer {
 
 impl From<WrittenServer> for MailServer {
     fn from(written: WrittenServer) -> MailServer {
-        let WrittenServer { host, port, tls, username, password_file, extra_root_file, hello, deadline } = written;
+        let WrittenServer {
+            host,
+            port,
+            tls,
+            username,
+            password_file,
+            extra_root_file,
+            hello,
+            deadline,
+        } = written;
         let (host, port) = match (host_and_port(&host), port) {
             (Some((name, Some(port))), None) => (name.to_owned(), Some(port)),
             _ => (host, port),
         };
-        let tls = tls.unwrap_or(if port == Some(465) { Tls::Tls } else { Tls::Starttls });
-        MailServer { host, port, tls, username, password_file, extra_root_file, hello, deadline }
+        let tls = tls.unwrap_or(if port == Some(465) {
+            Tls::Tls
+        } else {
+            Tls::Starttls
+        });
+        MailServer {
+            host,
+            port,
+            tls,
+            username,
+            password_file,
+            extra_root_file,
+            hello,
+            deadline,
+        }
     }
 }
 
@@ -113,7 +136,8 @@ pub enum Tls {
 }
 
 impl MailServer {
-    /// A server without login. The port decides about encryption; a server on this machine needs none.
+    /// A server without login. The port decides about encryption; a server on this machine needs
+    /// none.
     #[must_use]
     pub fn new(host: &str, port: Option<u16>) -> MailServer {
         let tls = match port {
@@ -123,7 +147,16 @@ impl MailServer {
         };
         let (hello, deadline) = (String::new(), default_deadline());
         let (username, password_file, extra_root_file) = (None, None, None);
-        MailServer { host: host.to_owned(), port, tls, username, password_file, extra_root_file, hello, deadline }
+        MailServer {
+            host: host.to_owned(),
+            port,
+            tls,
+            username,
+            password_file,
+            extra_root_file,
+            hello,
+            deadline,
+        }
     }
 
     /// The port, by the kind of encryption if none is configured.
@@ -139,9 +172,24 @@ impl MailServer {
 
 impl Section for Option<Mail> {
     fn targets(&self) -> Vec<(&str, Target)> {
-        let can = Capabilities { edit: false, attach: true, thread: true, greylisting: true };
+        let can = Capabilities {
+            edit: false,
+            attach: true,
+            thread: true,
+            greylisting: true,
+        };
         let names = self.iter().flat_map(|mail| mail.to.keys());
-        names.map(|name| (name.as_str(), Target { can, ..Target::default() })).collect()
+        names
+            .map(|name| {
+                (
+                    name.as_str(),
+                    Target {
+                        can,
+                        ..Target::default()
+                    },
+                )
+            })
+            .collect()
     }
 
     fn errors(&self) -> Vec<String> {
@@ -149,28 +197,51 @@ impl Section for Option<Mail> {
     }
 
     fn secret_files(&self) -> Vec<&SecretFile> {
-        self.iter().filter_map(|mail| mail.server.password_file.as_ref()).collect()
+        self.iter()
+            .filter_map(|mail| mail.server.password_file.as_ref())
+            .collect()
     }
 
     fn certificate_files(&self) -> Vec<&Path> {
-        self.iter().filter_map(|mail| mail.server.extra_root_file.as_deref()).collect()
+        self.iter()
+            .filter_map(|mail| mail.server.extra_root_file.as_deref())
+            .collect()
     }
 
     fn start(&self, workers: &mut Workers) -> Result<()> {
         let Some(mail) = self else { return Ok(()) };
         let server = SmtpServer::new(&mail.server, &workers.credentials);
         for (name, address) in &mail.to {
-            let from = mail.from.parse().with_context(|| format!("mail.from: {}", mail.from))?;
-            let to = address.parse().with_context(|| format!("mail.to.{name}: {address}"))?;
-            workers.start(name, Recipient { server: server.clone(), from, to, shared: workers.shared.clone() });
+            let from = mail
+                .from
+                .parse()
+                .with_context(|| format!("mail.from: {}", mail.from))?;
+            let to = address
+                .parse()
+                .with_context(|| format!("mail.to.{name}: {address}"))?;
+            workers.start(
+                name,
+                Recipient {
+                    server: server.clone(),
+                    from,
+                    to,
+                    shared: workers.shared.clone(),
+                },
+            );
         }
         Ok(())
     }
 
-    fn check<'a>(&'a self, credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+    fn check<'a>(
+        &'a self,
+        credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
         Box::pin(async move {
             let Some(mail) = self else { return Vec::new() };
-            vec![(format!("mail {}", mail.server.host), mail.server.check(credentials).await)]
+            vec![(
+                format!("mail {}", mail.server.host),
+                mail.server.check(credentials).await,
+            )]
         })
     }
 
@@ -180,9 +251,12 @@ impl Section for Option<Mail> {
         test: &'a TestMessage,
         credentials: &'a Credentials,
     ) -> BoxFuture<'a, Result<()>> {
-        Box::pin(
-            async move { self.as_ref().context("no mail section")?.send(name, &test.message.mail, credentials).await },
-        )
+        Box::pin(async move {
+            self.as_ref()
+                .context("no mail section")?
+                .send(name, &test.message.mail, credentials)
+                .await
+        })
     }
 }
 
@@ -199,7 +273,9 @@ impl Mail {
         }
         let server = &self.server;
         if server.username.is_some() != server.password_file.is_some() {
-            errors.push("mail.server: username and password_file belong together: only one is set".into());
+            errors.push(
+                "mail.server: username and password_file belong together: only one is set".into(),
+            );
         }
         if server.tls == Tls::None && server.username.is_some() && !is_this_machine(&server.host) {
             errors.push(format!("mail.server: `tls: none` would send the password to {} unencrypted. Use `tls: starttls`, or remove `username` and `password_file`", server.host));
@@ -208,12 +284,20 @@ impl Mail {
     }
 
     /// Sends a mail that is no notification to the recipient `name`.
-    pub(crate) async fn send(&self, name: &str, content: &MailMessage, credentials: &Credentials) -> Result<()> {
+    pub(crate) async fn send(
+        &self,
+        name: &str,
+        content: &MailMessage,
+        credentials: &Credentials,
+    ) -> Result<()> {
         let to = self.to.get(name).context("no such recipient")?.parse()?;
         let mail = message::write(content, &self.from.parse()?, &to, Timestamp::now().unix)?;
         let server = SmtpServer::new(&self.server, credentials);
         let settings = server.settings().map_err(anyhow::Error::msg)?;
-        match Session::new(&settings).deliver(&mail.envelope, &mail.bytes).await {
+        match Session::new(&settings)
+            .deliver(&mail.envelope, &mail.bytes)
+            .await
+        {
             Ok(_) => Ok(()),
             Err(error) => bail!("{}", credentials.secrets.scrub(&error.to_string())),
         }
@@ -222,11 +306,21 @@ impl Mail {
 
 impl MailServer {
     async fn check(&self, credentials: &Credentials) -> Result<String> {
-        let settings = SmtpServer::new(self, credentials).settings().map_err(anyhow::Error::msg)?;
+        let settings = SmtpServer::new(self, credentials)
+            .settings()
+            .map_err(anyhow::Error::msg)?;
         match Session::new(&settings).check().await {
             Ok(greeting) => {
-                let login = if settings.login.is_some() { "login accepted" } else { "no login configured" };
-                let plain = if self.tls == Tls::None && !is_this_machine(&self.host) { ", not encrypted" } else { "" };
+                let login = if settings.login.is_some() {
+                    "login accepted"
+                } else {
+                    "no login configured"
+                };
+                let plain = if self.tls == Tls::None && !is_this_machine(&self.host) {
+                    ", not encrypted"
+                } else {
+                    ""
+                };
                 Ok(format!("{greeting}, {login}{plain}"))
             }
             Err(error) => bail!("{}", credentials.secrets.scrub(&error.to_string())),

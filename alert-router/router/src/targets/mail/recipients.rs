@@ -15,8 +15,17 @@ pub(super) fn named<'de, D: Deserializer<'de>>(input: D) -> Result<Named, D::Err
 }
 
 fn numbered<'a>(addresses: impl Iterator<Item = &'a str>) -> Named {
-    let name = |number| if number == 1 { "mail".to_owned() } else { format!("mail-{number}") };
-    (1..).zip(addresses).map(|(number, address)| (name(number), address.trim().to_owned())).collect()
+    let name = |number| {
+        if number == 1 {
+            "mail".to_owned()
+        } else {
+            format!("mail-{number}")
+        }
+    };
+    (1..)
+        .zip(addresses)
+        .map(|(number, address)| (name(number), address.trim().to_owned()))
+        .collect()
 }
 
 struct AnyForm;
@@ -37,7 +46,11 @@ impl<'de> Visitor<'de> for AnyForm {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<Named, A::Error> {
-        Ok(numbered(Vec::<String>::deserialize(SeqAccessDeserializer::new(items))?.iter().map(String::as_str)))
+        Ok(numbered(
+            Vec::<String>::deserialize(SeqAccessDeserializer::new(items))?
+                .iter()
+                .map(String::as_str),
+        ))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, names: A) -> Result<Named, A::Error> {

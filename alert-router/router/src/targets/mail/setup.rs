@@ -14,7 +14,8 @@ use crate::terminal::{ask, ask_secret, ask_yes, print};
 #[derive(Clone, Debug, Default, clap::Args)]
 #[group(skip)]
 pub struct Flags {
-    /// Mail server: HOST or HOST:PORT. Port 465 uses TLS, and other ports STARTTLS. A server on this machine uses neither
+    /// Mail server: HOST or HOST:PORT. Port 465 uses TLS, and other ports STARTTLS. A server on
+    /// this machine uses neither
     #[arg(long, value_name = "SERVER", requires = "mail_to")]
     pub mail_server: Option<String>,
     /// Address that gets the alerts by mail
@@ -65,7 +66,12 @@ impl Kind for Option<Mail> {
                     to: to.clone(),
                     from: flags.mail_from.as_ref().unwrap_or(to).clone(),
                     username: flags.mail_username.clone().unwrap_or_default(),
-                    password: flags.mail_password_file.as_deref().map(Given::in_file).transpose()?.or(typed),
+                    password: flags
+                        .mail_password_file
+                        .as_deref()
+                        .map(Given::in_file)
+                        .transpose()?
+                        .or(typed),
                     is_plain: flags.mail_no_tls,
                 },
             );
@@ -74,8 +80,11 @@ impl Kind for Option<Mail> {
             return Ok(());
         }
         let mut answers = self.as_ref().map(stored).unwrap_or_default();
-        let change = answers.server.is_empty() || ask_yes(&format!("Change the mail to {}?", answers.to), false)?;
-        let has_password = self.as_ref().is_some_and(|mail| mail.server.password_file.is_some());
+        let change = answers.server.is_empty()
+            || ask_yes(&format!("Change the mail to {}?", answers.to), false)?;
+        let has_password = self
+            .as_ref()
+            .is_some_and(|mail| mail.server.password_file.is_some());
         while change && ask_mail(&mut answers, has_password)? {
             match set_or_ask(self, setup, &answers) {
                 Ok(()) => break,
@@ -86,7 +95,9 @@ impl Kind for Option<Mail> {
     }
 
     fn text(&self) -> String {
-        let Some(mail) = self else { return String::new() };
+        let Some(mail) = self else {
+            return String::new();
+        };
         let server = &mail.server;
         let mut text = format!("  server:\n    host: {}\n", scalar(&server.host));
         text.extend(server.port.map(|port| format!("    port: {port}\n")));
@@ -95,12 +106,24 @@ impl Kind for Option<Mail> {
             Tls::Tls => "    tls: tls\n",
             Tls::None => "    tls: none\n",
         });
-        text.extend(server.username.iter().map(|name| format!("    username: {}\n", scalar(name))));
         text.extend(
-            server.password_file.iter().map(|file| format!("    password_file: {}\n", scalar(&file.to_string()))),
+            server
+                .username
+                .iter()
+                .map(|name| format!("    username: {}\n", scalar(name))),
+        );
+        text.extend(
+            server
+                .password_file
+                .iter()
+                .map(|file| format!("    password_file: {}\n", scalar(&file.to_string()))),
         );
         text.push_str(&format!("  from: {}\n  to:\n", scalar(&mail.from)));
-        text.extend(mail.to.iter().map(|(name, address)| format!("    {name}: {}\n", scalar(address))));
+        text.extend(
+            mail.to
+                .iter()
+                .map(|(name, address)| format!("    {name}: {}\n", scalar(address))),
+        );
         text
     }
 }
@@ -112,18 +135,33 @@ fn ask_mail(answers: &mut MailAnswers, has_password: bool) -> Result<bool> {
         return Ok(false);
     }
     answers.to = ask("Address that gets the alerts", &answers.to)?;
-    let from = if answers.from.is_empty() { &answers.to } else { &answers.from };
+    let from = if answers.from.is_empty() {
+        &answers.to
+    } else {
+        &answers.from
+    };
     answers.from = ask("Address that the mails come from", from)?;
     answers.username = ask("User name at the mail server", &answers.username)?;
     if !answers.username.is_empty() {
-        let usual = if answers.password.is_some() || has_password { "keep" } else { "none" };
-        answers.password = ask_secret("Password", usual)?.map(Given::typed).or(answers.password.take());
+        let usual = if answers.password.is_some() || has_password {
+            "keep"
+        } else {
+            "none"
+        };
+        answers.password = ask_secret("Password", usual)?
+            .map(Given::typed)
+            .or(answers.password.take());
     }
     Ok(true)
 }
 
 fn stored(mail: &Mail) -> MailAnswers {
-    let MailServer { host, port, username, .. } = &mail.server;
+    let MailServer {
+        host,
+        port,
+        username,
+        ..
+    } = &mail.server;
     MailAnswers {
         server: port.map_or_else(|| host.clone(), |port| format!("{host}:{port}")),
         to: mail.to.values().next().cloned().unwrap_or_default(),
@@ -144,7 +182,14 @@ fn set_or_ask(section: &mut Option<Mail>, setup: &mut Setup, answers: &MailAnswe
                 "{}: {NO_STARTTLS}. For a relay in your own network, use --mail-server with --mail-no-tls",
                 answers.server
             );
-            set(section, setup, &MailAnswers { is_plain: true, ..answers.clone() })
+            set(
+                section,
+                setup,
+                &MailAnswers {
+                    is_plain: true,
+                    ..answers.clone()
+                },
+            )
         }
         result => result,
     }
@@ -162,11 +207,17 @@ fn set(section: &mut Option<Mail>, setup: &mut Setup, answers: &MailAnswers) -> 
         to.clone_from(&old.to);
         server.password_file.clone_from(&old.server.password_file);
         if old.server.host == host {
-            server = MailServer { port, ..old.server.clone() };
+            server = MailServer {
+                port,
+                ..old.server.clone()
+            };
         }
     }
     to.insert(existing_or(&to, "mail"), answers.to.clone());
-    let file = server.password_file.take().unwrap_or_else(|| setup.new_file("mail-password"));
+    let file = server
+        .password_file
+        .take()
+        .unwrap_or_else(|| setup.new_file("mail-password"));
     let has_login = !answers.username.is_empty();
     if answers.is_plain {
         server.tls = Tls::None;
@@ -177,7 +228,11 @@ fn set(section: &mut Option<Mail>, setup: &mut Setup, answers: &MailAnswers) -> 
     server.username = has_login.then(|| answers.username.clone());
     let given = answers.password.as_ref().filter(|_| has_login);
     server.password_file = has_login.then(|| given.map_or(&file, |given| &given.place).clone());
-    let mut mail = Some(Mail { server, from: answers.from.clone(), to });
+    let mut mail = Some(Mail {
+        server,
+        from: answers.from.clone(),
+        to,
+    });
     check(&mail, given)?;
     if let (Some(mail), Some(given)) = (&mut mail, given) {
         mail.server.password_file = Some(setup.store(file, "mail-password", given));
@@ -188,6 +243,8 @@ fn set(section: &mut Option<Mail>, setup: &mut Setup, answers: &MailAnswers) -> 
 
 /// `HOST:PORT` or `HOST`.
 fn split(server: &str) -> (&str, Option<u16>) {
-    let parts = server.rsplit_once(':').and_then(|(host, port)| Some((host, Some(port.parse().ok()?))));
+    let parts = server
+        .rsplit_once(':')
+        .and_then(|(host, port)| Some((host, Some(port.parse().ok()?))));
     parts.unwrap_or((server, None))
 }

@@ -1,4 +1,5 @@
-//! One SMTP session, from connecting to QUIT, with one timeout for all of it (lettre's own covers connecting only).
+//! One SMTP session, from connecting to QUIT, with one timeout for all of it (lettre's own covers
+//! connecting only).
 
 use std::borrow::Cow;
 use std::net::IpAddr;
@@ -70,7 +71,11 @@ impl<'a> Session<'a> {
     /// A session that is not connected yet.
     #[must_use]
     pub fn new(settings: &'a SmtpSettings) -> Self {
-        Session { settings, step: Step::Greeting, awaits_plain_greeting: false }
+        Session {
+            settings,
+            step: Step::Greeting,
+            awaits_plain_greeting: false,
+        }
     }
 
     /// Sends one mail; on success the server's reply.
@@ -82,7 +87,11 @@ impl<'a> Session<'a> {
     }
 
     /// The same with the bytes that `mail` returns when the server is ready for them.
-    pub(super) async fn deliver_latest(mut self, envelope: &Envelope, mail: &Latest<'_>) -> Result<String, SmtpError> {
+    pub(super) async fn deliver_latest(
+        mut self,
+        envelope: &Envelope,
+        mail: &Latest<'_>,
+    ) -> Result<String, SmtpError> {
         let ends = Instant::now() + self.settings.timeout;
         match timeout_at(ends, self.run(Some((envelope, mail)))).await {
             Ok(done) => done,
@@ -113,11 +122,16 @@ impl<'a> Session<'a> {
         // The reply is known. A server that does not answer QUIT cannot change it.
         let _ = tokio::time::timeout(Duration::from_secs(1), connection.quit()).await;
         let reply = reply.map_err(|error| self.failed(&error))?;
-        Ok(format!("{} {}", reply.code(), reply.message().collect::<Vec<_>>().join(" ")))
+        Ok(format!(
+            "{} {}",
+            reply.code(),
+            reply.message().collect::<Vec<_>>().join(" ")
+        ))
     }
 
-    /// One mail transaction, command by command, because lettre's `send` does not say whether the server refused the
-    /// recipient or the mail. The mail is ASCII, as [`super::message`] encodes it, so it needs no 8BITMIME.
+    /// One mail transaction, command by command, because lettre's `send` does not say whether the
+    /// server refused the recipient or the mail. The mail is ASCII, as [`super::message`] encodes
+    /// it, so it needs no 8BITMIME.
     async fn transact(
         &mut self,
         connection: &mut AsyncSmtpConnection,
@@ -125,12 +139,24 @@ impl<'a> Session<'a> {
         mail: &Latest<'_>,
     ) -> Result<Response, Error> {
         self.step = Step::Sender;
-        let ascii = envelope.from().into_iter().chain(envelope.to()).all(|address| address.to_string().is_ascii());
-        let parameters = if ascii { Vec::new() } else { vec![MailParameter::SmtpUtfEight] };
-        connection.command(Mail::new(envelope.from().cloned(), parameters)).await?;
+        let ascii = envelope
+            .from()
+            .into_iter()
+            .chain(envelope.to())
+            .all(|address| address.to_string().is_ascii());
+        let parameters = if ascii {
+            Vec::new()
+        } else {
+            vec![MailParameter::SmtpUtfEight]
+        };
+        connection
+            .command(Mail::new(envelope.from().cloned(), parameters))
+            .await?;
         self.step = Step::Recipient;
         for recipient in envelope.to() {
-            connection.command(Rcpt::new(recipient.clone(), Vec::new())).await?;
+            connection
+                .command(Rcpt::new(recipient.clone(), Vec::new()))
+                .await?;
         }
         self.step = Step::Message;
         connection.command(Data).await?;
@@ -139,17 +165,29 @@ impl<'a> Session<'a> {
 
     async fn connect(&mut self) -> Result<AsyncSmtpConnection, SmtpError> {
         let settings = self.settings;
-        if settings.encryption == Encryption::None && settings.login.is_some() && !is_this_machine(&settings.host) {
+        if settings.encryption == Encryption::None
+            && settings.login.is_some()
+            && !is_this_machine(&settings.host)
+        {
             return Err(SmtpError::settings(
                 Step::Tls,
-                format!("{} is not this machine, and `tls: none` would send passwords in the clear", settings.host),
+                format!(
+                    "{} is not this machine, and `tls: none` would send passwords in the clear",
+                    settings.host
+                ),
             ));
         }
         let broken = |error: std::io::Error| SmtpError::connection(Step::Greeting, &error);
-        let addresses = gjallarhorn_client::lookup(&settings.host, settings.port).await.map_err(broken)?;
+        let addresses = gjallarhorn_client::lookup(&settings.host, settings.port)
+            .await
+            .map_err(broken)?;
         let socket = TcpStream::connect(&addresses[..]).await.map_err(broken)?;
         let hostname = nix::unistd::gethostname().unwrap_or_default();
-        let hello = hello(&settings.hello, &hostname.to_string_lossy(), socket.local_addr().map_err(broken)?.ip());
+        let hello = hello(
+            &settings.hello,
+            &hostname.to_string_lossy(),
+            socket.local_addr().map_err(broken)?.ip(),
+        );
         if settings.encryption == Encryption::Tls {
             return self.encrypted(socket, &hello).await;
         }
@@ -164,18 +202,31 @@ impl<'a> Session<'a> {
         self.step = Step::Tls;
         if !plain.can_starttls() {
             plain.abort().await;
-            let advice =
-                if settings.login.is_none() { ". For a relay in your own network, set `tls: none`" } else { "" };
-            return Err(SmtpError::settings(Step::Tls, format!("{NO_STARTTLS}{advice}")));
+            let advice = if settings.login.is_none() {
+                ". For a relay in your own network, set `tls: none`"
+            } else {
+                ""
+            };
+            return Err(SmtpError::settings(
+                Step::Tls,
+                format!("{NO_STARTTLS}{advice}"),
+            ));
         }
-        plain.command(Starttls).await.map_err(|error| self.failed(&error))?;
+        plain
+            .command(Starttls)
+            .await
+            .map_err(|error| self.failed(&error))?;
         // With it goes all that the server has said without encryption.
         drop(plain);
         self.encrypted(socket, &hello).await
     }
 
     /// The TLS handshake, and EHLO after it.
-    async fn encrypted(&mut self, socket: TcpStream, hello: &ClientId) -> Result<AsyncSmtpConnection, SmtpError> {
+    async fn encrypted(
+        &mut self,
+        socket: TcpStream,
+        hello: &ClientId,
+    ) -> Result<AsyncSmtpConnection, SmtpError> {
         let settings = self.settings;
         self.step = Step::Tls;
         let tls = Tls::new(settings.extra_root.as_deref());
@@ -184,21 +235,31 @@ impl<'a> Session<'a> {
         let stream = stream.map_err(|error| SmtpError::connection(Step::Tls, &error))?;
         self.step = Step::Greeting;
         let stream = Encrypted::new(stream, settings.encryption == Encryption::StartTls);
-        AsyncSmtpConnection::connect_with_transport(Box::new(stream), hello).await.map_err(|error| self.failed(&error))
+        AsyncSmtpConnection::connect_with_transport(Box::new(stream), hello)
+            .await
+            .map_err(|error| self.failed(&error))
     }
 
     async fn login(&mut self, connection: &mut AsyncSmtpConnection) -> Result<(), SmtpError> {
-        let Some((user, password)) = &self.settings.login else { return Ok(()) };
+        let Some((user, password)) = &self.settings.login else {
+            return Ok(());
+        };
         self.step = Step::Login;
         let credentials = Credentials::new(user.clone(), password.reveal().to_owned());
         let known = [Mechanism::Plain, Mechanism::Login];
-        connection.auth(&known, &credentials).await.map(drop).map_err(|error| self.failed(&error))
+        connection
+            .auth(&known, &credentials)
+            .await
+            .map(drop)
+            .map_err(|error| self.failed(&error))
     }
 
     fn timed_out(&self) -> SmtpError {
         let mut error = SmtpError::timeout(self.step, self.settings.timeout.as_secs());
         if self.awaits_plain_greeting {
-            error.text.push_str("; if this port expects TLS from the first byte, set `tls: tls`");
+            error
+                .text
+                .push_str("; if this port expects TLS from the first byte, set `tls: tls`");
         }
         error
     }
@@ -208,12 +269,18 @@ impl<'a> Session<'a> {
     }
 }
 
-/// Our name in EHLO: the configured one, else the machine's if it has a domain, else our address (RFC 5321, 4.1.4). Servers refuse
-/// `localhost` and names without a domain.
+/// Our name in EHLO: the configured one, else the machine's if it has a domain, else our address
+/// (RFC 5321, 4.1.4). Servers refuse `localhost` and names without a domain.
 fn hello(configured: &str, hostname: &str, address: IpAddr) -> ClientId {
-    let is_label =
-        |label: &str| !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    let is_full = hostname.contains('.') && hostname.split('.').all(is_label) && !hostname.starts_with("localhost.");
+    let is_label = |label: &str| {
+        !label.is_empty()
+            && label
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+    };
+    let is_full = hostname.contains('.')
+        && hostname.split('.').all(is_label)
+        && !hostname.starts_with("localhost.");
     match address {
         _ if !configured.is_empty() => ClientId::Domain(configured.to_owned()),
         _ if is_full => ClientId::Domain(hostname.to_owned()),
@@ -228,10 +295,18 @@ mod tests {
 
     #[test]
     fn ehlo_has_a_name_with_a_domain_or_our_address() {
-        let said = |configured, hostname| hello(configured, hostname, [192, 168, 1, 5].into()).to_string();
+        let said =
+            |configured, hostname| hello(configured, hostname, [192, 168, 1, 5].into()).to_string();
         assert_eq!(said("mail.example.org", "pi.lan"), "mail.example.org");
         assert_eq!(said("", "pi.example.org"), "pi.example.org");
-        for hostname in ["pi", "localhost", "localhost.localdomain", "my_pi.lan", "pi.", ""] {
+        for hostname in [
+            "pi",
+            "localhost",
+            "localhost.localdomain",
+            "my_pi.lan",
+            "pi.",
+            "",
+        ] {
             assert_eq!(said("", hostname), "[192.168.1.5]", "{hostname}");
         }
     }

@@ -1,7 +1,8 @@
 //! What an SMTP error means: whether the mail, the account or a temporary problem caused it.
 //!
-//! Source: RFC 5321 (reply codes), RFC 4954 (530, 534, 535: authentication), and what lettre 0.11 reports when a server
-//! misbehaves: a refused connection, an end of file after DATA and a timeout carry no code at all.
+//! Source: RFC 5321 (reply codes), RFC 4954 (530, 534, 535: authentication), and what lettre 0.11
+//! reports when a server misbehaves: a refused connection, an end of file after DATA and a timeout
+//! carry no code at all.
 
 use lettre::transport::smtp::Error;
 
@@ -40,8 +41,8 @@ impl Step {
 pub enum Cause {
     /// The server will never accept this mail (5xx).
     Message,
-    /// The server accepts no mail of ours for this recipient, because of the account, the password, an address or missing
-    /// TLS. A person must correct it.
+    /// The server accepts no mail of ours for this recipient, because of the account, the password,
+    /// an address or missing TLS. A person must correct it.
     Target,
     /// A temporary problem. The mail was not delivered and is sent again later.
     Temporary,
@@ -67,38 +68,66 @@ impl SmtpError {
     /// From lettre's error.
     #[must_use]
     pub fn new(step: Step, error: &Error) -> Self {
-        let code = error.status().and_then(|code| code.to_string().parse().ok());
-        let text = std::error::Error::source(error).map_or_else(|| error.to_string(), ToString::to_string);
+        let code = error
+            .status()
+            .and_then(|code| code.to_string().parse().ok());
+        let text =
+            std::error::Error::source(error).map_or_else(|| error.to_string(), ToString::to_string);
         let text = match code {
             Some(code) => format!("{code} {text}"),
             None => text,
         };
-        let cause = if is_over_quota(&text) { Cause::Target } else { cause(step, code, error.is_client()) };
-        SmtpError { step, cause, code, text: one_line(&text) }
+        let cause = if is_over_quota(&text) {
+            Cause::Target
+        } else {
+            cause(step, code, error.is_client())
+        };
+        SmtpError {
+            step,
+            cause,
+            code,
+            text: one_line(&text),
+        }
     }
 
     /// The connection or its encryption could not be set up.
     #[must_use]
     pub fn connection(step: Step, error: &dyn std::error::Error) -> Self {
-        SmtpError { step, cause: Cause::Temporary, code: None, text: one_line(&error.to_string()) }
+        SmtpError {
+            step,
+            cause: Cause::Temporary,
+            code: None,
+            text: one_line(&error.to_string()),
+        }
     }
 
     /// The timeout passed.
     #[must_use]
     pub fn timeout(step: Step, seconds: u64) -> Self {
         let text = format!("no answer within {seconds} s");
-        SmtpError { step, cause: cause(step, None, false), code: None, text }
+        SmtpError {
+            step,
+            cause: cause(step, None, false),
+            code: None,
+            text,
+        }
     }
 
     /// Our own settings do not allow the mail to be sent.
     #[must_use]
     pub fn settings(step: Step, text: impl Into<String>) -> Self {
-        SmtpError { step, cause: Cause::Target, code: None, text: one_line(&text.into()) }
+        SmtpError {
+            step,
+            cause: Cause::Target,
+            code: None,
+            text: one_line(&text.into()),
+        }
     }
 }
 
-/// Only a 5xx after the mail itself is about this mail. A 5xx before it (a greeting 554, a failed login, no TLS, an unknown
-/// recipient) would affect every mail to this target, so the queue is kept and a person is told.
+/// Only a 5xx after the mail itself is about this mail. A 5xx before it (a greeting 554, a failed
+/// login, no TLS, an unknown recipient) would affect every mail to this target, so the queue is
+/// kept and a person is told.
 fn cause(step: Step, code: Option<u16>, ours: bool) -> Cause {
     match (step, code) {
         (_, Some(530 | 534 | 535 | 538)) => Cause::Target,
@@ -112,9 +141,13 @@ fn cause(step: Step, code: Option<u16>, ours: bool) -> Cause {
     }
 }
 
-/// Whether the enhanced code of a reply (RFC 3463) says that no mail is accepted for now: a full mailbox or system, or a sending limit.
+/// Whether the enhanced code of a reply (RFC 3463) says that no mail is accepted for now: a full
+/// mailbox or system, or a sending limit.
 fn is_over_quota(reply: &str) -> bool {
-    matches!(reply.split_whitespace().nth(1), Some("5.2.2" | "5.3.1" | "5.4.5"))
+    matches!(
+        reply.split_whitespace().nth(1),
+        Some("5.2.2" | "5.3.1" | "5.4.5")
+    )
 }
 
 fn one_line(text: &str) -> String {
@@ -134,7 +167,9 @@ mod tests {
     #[test]
     fn a_daily_limit_is_not_about_one_mail() {
         assert!(is_over_quota("550 5.4.5 Daily user sending limit exceeded"));
-        assert!(!is_over_quota("552 5.3.4 Message too big") && !is_over_quota("452 4.2.2 Mailbox full"));
+        assert!(
+            !is_over_quota("552 5.3.4 Message too big") && !is_over_quota("452 4.2.2 Mailbox full")
+        );
     }
 
     #[test]
@@ -150,8 +185,16 @@ mod tests {
     fn a_refused_address_stops_the_target_and_greylisting_does_not() {
         for step in [Step::Sender, Step::Recipient] {
             assert_eq!(cause(step, Some(550), false), Cause::Target, "{step:?}");
-            assert_eq!(cause(step, Some(450), false), Cause::Temporary, "{step:?}: greylisting");
-            assert_eq!(cause(step, None, false), Cause::Temporary, "{step:?}: no mail was sent yet");
+            assert_eq!(
+                cause(step, Some(450), false),
+                Cause::Temporary,
+                "{step:?}: greylisting"
+            );
+            assert_eq!(
+                cause(step, None, false),
+                Cause::Temporary,
+                "{step:?}: no mail was sent yet"
+            );
         }
     }
 
@@ -159,17 +202,32 @@ mod tests {
     fn a_failed_login_stops_the_target_at_any_step() {
         for step in [Step::Login, Step::Message] {
             for code in [530, 534, 535] {
-                assert_eq!(cause(step, Some(code), false), Cause::Target, "{step:?} {code}");
+                assert_eq!(
+                    cause(step, Some(code), false),
+                    Cause::Target,
+                    "{step:?} {code}"
+                );
             }
         }
-        assert_eq!(cause(Step::Login, Some(454), false), Cause::Temporary, "temporary authentication failure");
+        assert_eq!(
+            cause(Step::Login, Some(454), false),
+            Cause::Temporary,
+            "temporary authentication failure"
+        );
     }
 
     #[test]
     fn the_meaning_of_a_timeout_depends_on_the_step() {
-        assert_eq!(SmtpError::timeout(Step::Greeting, 30).cause, Cause::Temporary);
+        assert_eq!(
+            SmtpError::timeout(Step::Greeting, 30).cause,
+            Cause::Temporary
+        );
         assert_eq!(SmtpError::timeout(Step::Message, 30).cause, Cause::Unknown);
-        assert_eq!(cause(Step::Tls, None, true), Cause::Target, "the server has no STARTTLS");
+        assert_eq!(
+            cause(Step::Tls, None, true),
+            Cause::Target,
+            "the server has no STARTTLS"
+        );
     }
 
     #[test]
@@ -177,6 +235,9 @@ mod tests {
         let error = SmtpError::settings(Step::Tls, format!("a\r\nb\t{}", "x".repeat(500)));
         assert!(error.text.starts_with("a b x"));
         assert_eq!(error.text.chars().count(), 200);
-        assert_eq!(SmtpError::timeout(Step::Greeting, 30).to_string(), "greeting: no answer within 30 s");
+        assert_eq!(
+            SmtpError::timeout(Step::Greeting, 30).to_string(),
+            "greeting: no answer within 30 s"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! An encrypted connection for lettre. Its own TLS cannot trust the same certificates as the other clients of the router.
+//! An encrypted connection for lettre. Its own TLS cannot trust the same certificates as the other
+//! clients of the router.
 
 use std::io;
 use std::net::SocketAddr;
@@ -20,14 +21,18 @@ pub(super) fn duplicate(socket: TcpStream) -> io::Result<(TcpStream, TcpStream)>
 /// A connection after the TLS handshake.
 #[derive(Debug)]
 pub(super) struct Encrypted {
-    /// What is read first. lettre waits for a greeting, which a server does not repeat after STARTTLS.
+    /// What is read first. lettre waits for a greeting, which a server does not repeat after
+    /// STARTTLS.
     greeting: &'static [u8],
     stream: TlsStream<TcpStream>,
 }
 
 impl Encrypted {
     pub(super) fn new(stream: TlsStream<TcpStream>, has_greeted: bool) -> Encrypted {
-        Encrypted { greeting: if has_greeted { b"220 ready\r\n" } else { b"" }, stream }
+        Encrypted {
+            greeting: if has_greeted { b"220 ready\r\n" } else { b"" },
+            stream,
+        }
     }
 }
 
@@ -38,7 +43,11 @@ impl AsyncTokioStream for Encrypted {
 }
 
 impl AsyncRead for Encrypted {
-    fn poll_read(mut self: Pin<&mut Self>, context: &mut Context<'_>, into: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        into: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         if self.greeting.is_empty() {
             return Pin::new(&mut self.stream).poll_read(context, into);
         }
@@ -47,7 +56,11 @@ impl AsyncRead for Encrypted {
 }
 
 impl AsyncWrite for Encrypted {
-    fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         Pin::new(&mut self.stream).poll_write(context, bytes)
     }
 

@@ -15,7 +15,8 @@ use crate::secrets::{Credentials, Secrets};
 use crate::shared::Shared;
 use crate::worker::{Delivery, Graph, Transport};
 
-/// The mail server with the password as it is now, so that a new password is used for the next mail.
+/// The mail server with the password as it is now, so that a new password is used for the next
+/// mail.
 #[derive(Clone, Debug)]
 pub struct SmtpServer {
     settings: SmtpSettings,
@@ -42,7 +43,11 @@ impl SmtpServer {
             timeout: server.deadline.get(),
         };
         let login = server.username.clone().zip(server.password_file.clone());
-        SmtpServer { settings, login, secrets: credentials.secrets.clone() }
+        SmtpServer {
+            settings,
+            login,
+            secrets: credentials.secrets.clone(),
+        }
     }
 
     /// The settings for one connection.
@@ -50,9 +55,17 @@ impl SmtpServer {
     /// # Errors
     /// A sentence, if the password was never read.
     pub fn settings(&self) -> Result<SmtpSettings, String> {
-        let Some((user, file)) = &self.login else { return Ok(self.settings.clone()) };
-        let password = self.secrets.get(file).ok_or("the mail password was not read")?;
-        Ok(SmtpSettings { login: Some((user.clone(), password)), ..self.settings.clone() })
+        let Some((user, file)) = &self.login else {
+            return Ok(self.settings.clone());
+        };
+        let password = self
+            .secrets
+            .get(file)
+            .ok_or("the mail password was not read")?;
+        Ok(SmtpSettings {
+            login: Some((user.clone(), password)),
+            ..self.settings.clone()
+        })
     }
 }
 
@@ -78,25 +91,49 @@ impl Transport for Recipient {
         true
     }
 
-    /// A mail cannot be changed later. It gets the graph if that is drawn by the time that the server has accepted the recipient.
-    async fn send_with_graph(&mut self, _: &Notification, draft: Draft, graph: &mut Option<Graph>) -> Delivery {
+    /// A mail cannot be changed later. It gets the graph if that is drawn by the time that the
+    /// server has accepted the recipient.
+    async fn send_with_graph(
+        &mut self,
+        _: &Notification,
+        draft: Draft,
+        graph: &mut Option<Graph>,
+    ) -> Delivery {
         let (content, date, graph) = (draft.mail(), self.shared.clock.wall(), graph.take());
         drop(draft);
-        let write = |png: Option<&[u8]>| message::write_with_graph(&content, &self.from, &self.to, date, png);
+        let write = |png: Option<&[u8]>| {
+            message::write_with_graph(&content, &self.from, &self.to, date, png)
+        };
         let mail = match write(None) {
             Ok(mail) => mail,
-            Err(error) => return Outcome::Refused { reason: format!("cannot be written as a mail: {error}") }.into(),
+            Err(error) => {
+                return Outcome::Refused {
+                    reason: format!("cannot be written as a mail: {error}"),
+                }
+                .into();
+            }
         };
         let settings = match self.server.settings() {
             Ok(settings) => settings,
             Err(reason) => return Outcome::Gone { reason }.into(),
         };
         let latest = || {
-            let with_graph = graph.as_ref().and_then(|graph| write(Some(graph.borrow().as_deref()?)).ok());
-            with_graph.map_or(Cow::Borrowed(mail.bytes.as_slice()), |mail| Cow::Owned(mail.bytes))
+            let with_graph = graph
+                .as_ref()
+                .and_then(|graph| write(Some(graph.borrow().as_deref()?)).ok());
+            with_graph.map_or(Cow::Borrowed(mail.bytes.as_slice()), |mail| {
+                Cow::Owned(mail.bytes)
+            })
         };
-        match Session::new(&settings).deliver_latest(&mail.envelope, &latest).await {
-            Ok(_reply) => Outcome::Delivered { remote_id: Some(mail.id.clone()), link: None }.into(),
+        match Session::new(&settings)
+            .deliver_latest(&mail.envelope, &latest)
+            .await
+        {
+            Ok(_reply) => Outcome::Delivered {
+                remote_id: Some(mail.id.clone()),
+                link: None,
+            }
+            .into(),
             Err(error) => outcome(&error, &self.server.secrets).into(),
         }
     }
@@ -107,7 +144,10 @@ fn outcome(error: &SmtpError, secrets: &Secrets) -> Outcome {
     match error.cause {
         Cause::Message => Outcome::Refused { reason },
         Cause::Target => Outcome::Gone { reason },
-        Cause::Temporary => Outcome::Retry { after: None, reason: short(error) },
+        Cause::Temporary => Outcome::Retry {
+            after: None,
+            reason: short(error),
+        },
         Cause::Unknown => Outcome::Ambiguous { reason },
     }
 }

@@ -1,4 +1,5 @@
-//! Topics of an ntfy server as notification targets. <https://docs.ntfy.sh/publish/#publish-as-json>
+//! Topics of an ntfy server as notification targets.
+//! <https://docs.ntfy.sh/publish/#publish-as-json>
 
 mod layout;
 mod setup;
@@ -9,8 +10,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings};
-use gjallarhorn_engine::{Attachment, Capabilities, Draft, Notification, Outcome, PushMessage, Target};
+use gjallarhorn_client::{
+    Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings,
+};
+use gjallarhorn_engine::{
+    Attachment, Capabilities, Draft, Notification, Outcome, PushMessage, Target,
+};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -24,19 +29,25 @@ use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::{Credentials, Secrets};
 use crate::worker::{Posted, Workers};
 
-/// By default a server takes 60 requests at once and one more every five seconds, from all who share an address.
-const RATE: Rate = Rate { interval: Duration::from_secs(5), burst: 40 };
+/// By default a server takes 60 requests at once and one more every five seconds, from all who
+/// share an address.
+const RATE: Rate = Rate {
+    interval: Duration::from_secs(5),
+    burst: 40,
+};
 
 /// One topic.
 #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Ntfy {
-    /// A file with the URL of the topic. Whoever knows the URL of an open topic can read and write it.
+    /// A file with the URL of the topic. Whoever knows the URL of an open topic can read and write
+    /// it.
     pub topic_url_file: SecretFile,
     /// A file with an access token, if the topic is protected.
     #[serde(default)]
     pub token_file: Option<SecretFile>,
-    /// Allow `http://`, for a server in your own network. Topic and token are then sent without encryption.
+    /// Allow `http://`, for a server in your own network. Topic and token are then sent without
+    /// encryption.
     #[serde(default)]
     pub allow_http: bool,
     /// An additional root certificate (PEM).
@@ -46,28 +57,54 @@ pub struct Ntfy {
 
 impl Section for BTreeMap<String, Ntfy> {
     fn targets(&self) -> Vec<(&str, Target)> {
-        let can = Capabilities { edit: false, attach: false, thread: false, greylisting: false };
-        self.keys().map(|name| (name.as_str(), Target { can, ..Target::default() })).collect()
+        let can = Capabilities {
+            edit: false,
+            attach: false,
+            thread: false,
+            greylisting: false,
+        };
+        self.keys()
+            .map(|name| {
+                (
+                    name.as_str(),
+                    Target {
+                        can,
+                        ..Target::default()
+                    },
+                )
+            })
+            .collect()
     }
 
     fn secret_files(&self) -> Vec<&SecretFile> {
-        self.values().flat_map(|ntfy| [&ntfy.topic_url_file].into_iter().chain(&ntfy.token_file)).collect()
+        self.values()
+            .flat_map(|ntfy| [&ntfy.topic_url_file].into_iter().chain(&ntfy.token_file))
+            .collect()
     }
 
     fn certificate_files(&self) -> Vec<&Path> {
-        self.values().filter_map(|ntfy| ntfy.extra_root_file.as_deref()).collect()
+        self.values()
+            .filter_map(|ntfy| ntfy.extra_root_file.as_deref())
+            .collect()
     }
 
     fn start(&self, workers: &mut Workers) -> Result<()> {
         for (name, ntfy) in self {
-            let topic = ntfy.topic(&workers.credentials).with_context(|| format!("ntfy.{name}"))?;
+            let topic = ntfy
+                .topic(&workers.credentials)
+                .with_context(|| format!("ntfy.{name}"))?;
             chat::start(workers, name, topic);
         }
         Ok(())
     }
 
-    fn check<'a>(&'a self, credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-        check_each("ntfy", self, async |ntfy| ntfy.topic(credentials)?.check().await)
+    fn check<'a>(
+        &'a self,
+        credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+        check_each("ntfy", self, async |ntfy| {
+            ntfy.topic(credentials)?.check().await
+        })
     }
 
     fn send_test<'a>(
@@ -77,7 +114,13 @@ impl Section for BTreeMap<String, Ntfy> {
         credentials: &'a Credentials,
     ) -> BoxFuture<'a, Result<()>> {
         Box::pin(async move {
-            delivered(self.get(name).context("no such target")?.topic(credentials)?.send(&test.push()).await)
+            delivered(
+                self.get(name)
+                    .context("no such target")?
+                    .topic(credentials)?
+                    .send(&test.push())
+                    .await,
+            )
         })
     }
 }
@@ -86,8 +129,17 @@ impl Ntfy {
     fn topic(&self, credentials: &Credentials) -> Result<Topic> {
         let extra_roots = credentials.certificate(self.extra_root_file.as_deref());
         let proxies = Proxies::from_environment(&environment);
-        let settings = Settings { extra_roots, proxies, plain_anywhere: self.allow_http, ..Settings::default() };
-        Ok(Topic { config: self.clone(), secrets: credentials.secrets.clone(), client: Client::new(settings)? })
+        let settings = Settings {
+            extra_roots,
+            proxies,
+            plain_anywhere: self.allow_http,
+            ..Settings::default()
+        };
+        Ok(Topic {
+            config: self.clone(),
+            secrets: credentials.secrets.clone(),
+            client: Client::new(settings)?,
+        })
     }
 }
 
@@ -104,21 +156,41 @@ impl Service for Topic {
         RATE
     }
 
-    async fn post(&mut self, _notification: &Notification, draft: Draft) -> (Outcome, Option<Attachment>) {
+    async fn post(
+        &mut self,
+        _notification: &Notification,
+        draft: Draft,
+    ) -> (Outcome, Option<Attachment>) {
         (self.send(&draft.push()).await, draft.push_attachment())
     }
 
-    /// Publishes a file as a message of its own with the lowest priority, so that a server without attachments, or without room for them,
-    /// refuses only the file. <https://docs.ntfy.sh/publish/#attachments>
+    /// Publishes a file as a message of its own with the lowest priority, so that a server without
+    /// attachments, or without room for them, refuses only the file.
+    /// <https://docs.ntfy.sh/publish/#attachments>
     async fn attach(&mut self, message: &Posted, file: File) -> Result<(), Outcome> {
-        let unusable = |error: anyhow::Error| Outcome::Gone { reason: self.secrets.scrub(&format!("{error:#}")) };
+        let unusable = |error: anyhow::Error| Outcome::Gone {
+            reason: self.secrets.scrub(&format!("{error:#}")),
+        };
         let (server, topic) = self.address().map_err(unusable)?;
-        let text = if file.is_image() { "Graph" } else { "All alerts" };
-        let query = [("title", message.line.as_str()), ("message", text), ("filename", &file.name), ("priority", "1")];
+        let text = if file.is_image() {
+            "Graph"
+        } else {
+            "All alerts"
+        };
+        let query = [
+            ("title", message.line.as_str()),
+            ("message", text),
+            ("filename", &file.name),
+            ("priority", "1"),
+        ];
         let query = Serializer::new(String::new()).extend_pairs(query).finish();
-        let request = self.request(Method::PUT, &format!("{}/{topic}?{query}", server.reveal())).map_err(unusable)?;
+        let request = self
+            .request(Method::PUT, &format!("{}/{topic}?{query}", server.reveal()))
+            .map_err(unusable)?;
         let response = self.client.send(request.body(file.bytes)).await;
-        match self.outcome(&response.map_err(|error| Outcome::Ambiguous { reason: error.to_string() })?) {
+        match self.outcome(&response.map_err(|error| Outcome::Ambiguous {
+            reason: error.to_string(),
+        })?) {
             Outcome::Delivered { .. } => Ok(()),
             failure => Err(failure),
         }
@@ -129,7 +201,9 @@ impl Topic {
     async fn send(&self, message: &PushMessage) -> Outcome {
         match self.publish(message).await {
             Ok(outcome) => outcome,
-            Err(error) => Outcome::Gone { reason: self.secrets.scrub(&format!("{error:#}")) },
+            Err(error) => Outcome::Gone {
+                reason: self.secrets.scrub(&format!("{error:#}")),
+            },
         }
     }
 
@@ -138,13 +212,20 @@ impl Topic {
     async fn publish(&self, message: &PushMessage) -> Result<Outcome> {
         let (server, topic) = self.address()?;
         let body = serde_json::to_vec(&layout::payload(&topic, message))?;
-        let request = self.request(Method::POST, server.reveal())?.header("content-type", "application/json")?;
+        let request = self
+            .request(Method::POST, server.reveal())?
+            .header("content-type", "application/json")?;
         Ok(match self.client.send(request.body(body)).await {
             Ok(response) => self.outcome(&response),
             Err(error) => match (error.kind, error.delivery()) {
                 (ErrorKind::Unusable, _) => return Err(self.explained(error)),
-                (_, Sent::NotSent) => Outcome::Retry { after: None, reason: "ntfy unreachable".into() },
-                (_, Sent::Ambiguous) => Outcome::Ambiguous { reason: error.to_string() },
+                (_, Sent::NotSent) => Outcome::Retry {
+                    after: None,
+                    reason: "ntfy unreachable".into(),
+                },
+                (_, Sent::Ambiguous) => Outcome::Ambiguous {
+                    reason: error.to_string(),
+                },
             },
         })
     }
@@ -153,8 +234,11 @@ impl Topic {
     async fn check(&self) -> Result<String> {
         let (server, topic) = self.address()?;
         let url = format!("{}/{topic}/json?poll=1&since=1s", server.reveal());
-        let response =
-            self.client.send(self.request(Method::GET, &url)?).await.map_err(|error| self.explained(error))?;
+        let response = self
+            .client
+            .send(self.request(Method::GET, &url)?)
+            .await
+            .map_err(|error| self.explained(error))?;
         match response.status {
             200 => Ok("the topic can be read".into()),
             // A token may be allowed to write and not to read.
@@ -165,15 +249,23 @@ impl Topic {
 
     fn request(&self, method: Method, url: &str) -> Result<Request> {
         let request = Request::new(method, url)?;
-        let Some(file) = &self.config.token_file else { return Ok(request) };
-        let token = self.secrets.get(file).with_context(|| format!("{file} was not read"))?;
+        let Some(file) = &self.config.token_file else {
+            return Ok(request);
+        };
+        let token = self
+            .secrets
+            .get(file)
+            .with_context(|| format!("{file} was not read"))?;
         Ok(request.header("authorization", &format!("Bearer {}", token.reveal()))?)
     }
 
     /// The URL of the server, and the topic.
     fn address(&self) -> Result<(Secret, String)> {
         let file = &self.config.topic_url_file;
-        let url = self.secrets.get(file).with_context(|| format!("{file} was not read"))?;
+        let url = self
+            .secrets
+            .get(file)
+            .with_context(|| format!("{file} was not read"))?;
         split(url.reveal()).with_context(|| {
             format!("{file}: not the URL of an ntfy topic, which looks like https://ntfy.sh/TOPIC. A topic has only letters, digits, `-` and `_`")
         })
@@ -181,10 +273,20 @@ impl Topic {
 
     fn outcome(&self, response: &Response) -> Outcome {
         match response.status {
-            200..=299 => Outcome::Delivered { remote_id: field(response, "id"), link: None },
-            400 | 413 => Outcome::Refused { reason: self.remedy(response) },
-            429 | 500..=599 => Outcome::Retry { after: None, reason: format!("ntfy {}", response.status) },
-            _ => Outcome::Gone { reason: self.remedy(response) },
+            200..=299 => Outcome::Delivered {
+                remote_id: field(response, "id"),
+                link: None,
+            },
+            400 | 413 => Outcome::Refused {
+                reason: self.remedy(response),
+            },
+            429 | 500..=599 => Outcome::Retry {
+                after: None,
+                reason: format!("ntfy {}", response.status),
+            },
+            _ => Outcome::Gone {
+                reason: self.remedy(response),
+            },
         }
     }
 
@@ -193,17 +295,23 @@ impl Topic {
         let status = response.status;
         let reason = match (status, &self.config.token_file) {
             (401 | 403, None) => {
-                "the topic is protected: create an access token and name its file in `token_file`".into()
+                "the topic is protected: create an access token and name its file in `token_file`"
+                    .into()
             }
-            (401 | 403, Some(file)) => format!("the token in {file} is wrong, or may not write to this topic"),
+            (401 | 403, Some(file)) => {
+                format!("the token in {file} is wrong, or may not write to this topic")
+            }
             _ => field(response, "error").unwrap_or_else(|| "not an ntfy server?".into()),
         };
         self.secrets.scrub(&format!("ntfy {status}: {reason}"))
     }
 
     fn explained(&self, error: Error) -> anyhow::Error {
-        let hint =
-            if self.config.allow_http { "" } else { ", or set `allow_http: true` for a server in your own network" };
+        let hint = if self.config.allow_http {
+            ""
+        } else {
+            ", or set `allow_http: true` for a server in your own network"
+        };
         match error.kind {
             ErrorKind::Unusable => anyhow::anyhow!("{error}{hint}"),
             _ => error.into(),
@@ -216,7 +324,8 @@ fn split(url: &str) -> Option<(Secret, String)> {
     let (server, topic) = url.trim_end_matches('/').rsplit_once('/')?;
     let is_letter = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
     let is_topic = !topic.is_empty() && topic.len() <= 64 && topic.chars().all(is_letter);
-    (is_topic && server.contains("://") && !server.ends_with('/')).then(|| (Secret::new(server), topic.to_owned()))
+    (is_topic && server.contains("://") && !server.ends_with('/'))
+        .then(|| (Secret::new(server), topic.to_owned()))
 }
 
 /// A text in the JSON of a response, at most 200 characters.
@@ -232,10 +341,18 @@ mod tests {
     #[test]
     fn the_last_part_of_the_url_is_the_topic() {
         let (server, topic) = split("https://ntfy.example:8443/push/my-Topic_1/").expect("a topic");
-        assert_eq!((server.reveal(), topic.as_str()), ("https://ntfy.example:8443/push", "my-Topic_1"));
-        for url in
-            ["", "https://ntfy.sh", "https://ntfy.sh/", "https://ntfy.sh/a b", "https://ntfy.sh/a?b", "ntfy.sh/a"]
-        {
+        assert_eq!(
+            (server.reveal(), topic.as_str()),
+            ("https://ntfy.example:8443/push", "my-Topic_1")
+        );
+        for url in [
+            "",
+            "https://ntfy.sh",
+            "https://ntfy.sh/",
+            "https://ntfy.sh/a b",
+            "https://ntfy.sh/a?b",
+            "ntfy.sh/a",
+        ] {
             assert!(split(url).is_none(), "{url}");
         }
     }

@@ -23,26 +23,38 @@ impl Kind for BTreeMap<String, Ntfy> {
     type Flags = Flags;
 
     fn set_up(&mut self, flags: &Flags, setup: &mut Setup) -> Result<()> {
-        setup.secret(flags.ntfy_topic_url_file.as_deref(), QUESTION, !self.is_empty(), |setup, url| {
-            let name = existing_or(self, "ntfy");
-            let mut target = self.get(&name).cloned().unwrap_or_else(|| Ntfy {
-                topic_url_file: setup.new_file("ntfy-topic"),
-                token_file: None,
-                allow_http: url.is_plain_http(),
-                extra_root_file: None,
-            });
-            let file = std::mem::replace(&mut target.topic_url_file, url.place.clone());
-            check(&BTreeMap::from([(name.clone(), target.clone())]), Some(url))?;
-            target.topic_url_file = setup.store(file, "ntfy-topic", url);
-            self.insert(name, target);
-            Ok(())
-        })
+        setup.secret(
+            flags.ntfy_topic_url_file.as_deref(),
+            QUESTION,
+            !self.is_empty(),
+            |setup, url| {
+                let name = existing_or(self, "ntfy");
+                let mut target = self.get(&name).cloned().unwrap_or_else(|| Ntfy {
+                    topic_url_file: setup.new_file("ntfy-topic"),
+                    token_file: None,
+                    allow_http: url.is_plain_http(),
+                    extra_root_file: None,
+                });
+                let file = std::mem::replace(&mut target.topic_url_file, url.place.clone());
+                check(&BTreeMap::from([(name.clone(), target.clone())]), Some(url))?;
+                target.topic_url_file = setup.store(file, "ntfy-topic", url);
+                self.insert(name, target);
+                Ok(())
+            },
+        )
     }
 
     fn text(&self) -> String {
         let target = |(name, ntfy): (&String, &Ntfy)| {
-            let http = if ntfy.allow_http { "    allow_http: true\n" } else { "" };
-            format!("  {name}:\n    topic_url_file: {}\n{http}", scalar(&ntfy.topic_url_file.to_string()))
+            let http = if ntfy.allow_http {
+                "    allow_http: true\n"
+            } else {
+                ""
+            };
+            format!(
+                "  {name}:\n    topic_url_file: {}\n{http}",
+                scalar(&ntfy.topic_url_file.to_string())
+            )
         };
         self.iter().map(target).collect()
     }

@@ -28,7 +28,12 @@ enum Piece<'a> {
 pub fn html(text: &str, now: Timestamp) -> String {
     let (mut pieces, mut bold, mut rest) = (Vec::new(), false, text);
     while let Some(letter) = rest.chars().next() {
-        let plain = || (Piece::Text(rest[..letter.len_utf8()].into()), letter.len_utf8());
+        let plain = || {
+            (
+                Piece::Text(rest[..letter.len_utf8()].into()),
+                letter.len_utf8(),
+            )
+        };
         let (piece, used) = markup(rest, letter, &mut bold, now).unwrap_or_else(plain);
         pieces.push(piece);
         rest = &rest[used..];
@@ -38,14 +43,26 @@ pub fn html(text: &str, now: Timestamp) -> String {
 }
 
 /// The markup at the start of `rest`, and the bytes it takes.
-fn markup<'a>(rest: &'a str, letter: char, bold: &mut bool, now: Timestamp) -> Option<(Piece<'a>, usize)> {
+fn markup<'a>(
+    rest: &'a str,
+    letter: char,
+    bold: &mut bool,
+    now: Timestamp,
+) -> Option<(Piece<'a>, usize)> {
     match letter {
         '\\' if rest[1..].starts_with(|next: char| next.is_ascii_punctuation()) => {
             Some((Piece::Text(rest[1..2].into()), 2))
         }
         '*' if rest.starts_with("**") => {
             *bold = !*bold;
-            Some((if *bold { Piece::BoldStart } else { Piece::BoldEnd }, 2))
+            Some((
+                if *bold {
+                    Piece::BoldStart
+                } else {
+                    Piece::BoldEnd
+                },
+                2,
+            ))
         }
         '`' => code(rest),
         '<' => tag(rest, now),
@@ -55,10 +72,17 @@ fn markup<'a>(rest: &'a str, letter: char, bold: &mut bool, now: Timestamp) -> O
 }
 
 fn code(rest: &str) -> Option<(Piece<'_>, usize)> {
-    let fence = if rest.starts_with("```") { 3 } else { rest.bytes().take_while(|byte| *byte == b'`').count() };
+    let fence = if rest.starts_with("```") {
+        3
+    } else {
+        rest.bytes().take_while(|byte| *byte == b'`').count()
+    };
     let inner = &rest[fence..];
     let end = inner.find(&rest[..fence])?;
-    Some((Piece::Code(inner[..end].trim_matches('\n')), fence + end + fence))
+    Some((
+        Piece::Code(inner[..end].trim_matches('\n')),
+        fence + end + fence,
+    ))
 }
 
 /// `<t:1790000000:R>` and mentions; anything else in angle brackets is text.
@@ -68,8 +92,10 @@ fn tag(rest: &str, now: Timestamp) -> Option<(Piece<'_>, usize)> {
     if let Some(time) = inner.strip_prefix("t:") {
         return Some((Piece::Text(moment(time, now)?.into()), end + 1));
     }
-    let (kind, id) =
-        inner.strip_prefix("@&").map(|id| ("role", id)).or_else(|| Some(("user", inner.strip_prefix('@')?)))?;
+    let (kind, id) = inner
+        .strip_prefix("@&")
+        .map(|id| ("role", id))
+        .or_else(|| Some(("user", inner.strip_prefix('@')?)))?;
     let is_id = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit());
     is_id.then_some((Piece::Mention(kind, id), end + 1))
 }
@@ -97,7 +123,10 @@ mod tests {
 
     #[test]
     fn what_the_engine_writes_is_shown() {
-        assert_eq!(html("**Do:** run `zpool status`\nnow"), "<b>Do:</b> run <code>zpool status</code><br>now");
+        assert_eq!(
+            html("**Do:** run `zpool status`\nnow"),
+            "<b>Do:</b> run <code>zpool status</code><br>now"
+        );
         assert_eq!(html(r"a \*star\* \<b>"), "a *star* &#60;b&#62;");
         assert_eq!(html("<@&12>"), "<span class=\"at\">@role 12</span>");
         assert_eq!(html("<t:1790000000:R>"), "2 min ago");
@@ -107,15 +136,29 @@ mod tests {
 
     #[test]
     fn hostile_text_stays_text() {
-        for hostile in
-            ["<script>", "<img src=x>", "`<b>`", "**<i>**", "<@x><b>", "<t:<b>:R>", "\\<b>", "``` <b>", "<é>", "\\é"]
-        {
+        for hostile in [
+            "<script>",
+            "<img src=x>",
+            "`<b>`",
+            "**<i>**",
+            "<@x><b>",
+            "<t:<b>:R>",
+            "\\<b>",
+            "``` <b>",
+            "<é>",
+            "\\é",
+        ] {
             let shown = html(hostile);
             assert!(
-                !shown.contains("<script") && !shown.contains("<i") && !shown.replace("<b></b>", "").contains("<b>x"),
+                !shown.contains("<script")
+                    && !shown.contains("<i")
+                    && !shown.replace("<b></b>", "").contains("<b>x"),
                 "{shown}"
             );
-            assert!(!shown.replace("<b>", "").replace("<br>", "").contains("<b"), "{shown}");
+            assert!(
+                !shown.replace("<b>", "").replace("<br>", "").contains("<b"),
+                "{shown}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The router's own page as a notification target: what a phone, Discord and a mail reader would show.
+//! The router's own page as a notification target: what a phone, Discord and a mail reader would
+//! show.
 //!
 //! [`messages`] keeps the latest messages, [`page`] shows them.
 
@@ -50,7 +51,18 @@ impl Kind for Preview {
 
 impl Section for Preview {
     fn targets(&self) -> Vec<(&str, Target)> {
-        self.0.then(|| (NAME, Target { silent: true, ..Target::default() })).into_iter().collect()
+        self.0
+            .then(|| {
+                (
+                    NAME,
+                    Target {
+                        silent: true,
+                        ..Target::default()
+                    },
+                )
+            })
+            .into_iter()
+            .collect()
     }
 
     fn is_remote(&self) -> bool {
@@ -59,7 +71,12 @@ impl Section for Preview {
 
     fn start(&self, workers: &mut Workers) -> Result<()> {
         if self.0 {
-            workers.start(NAME, Page { shared: workers.shared.clone() });
+            workers.start(
+                NAME,
+                Page {
+                    shared: workers.shared.clone(),
+                },
+            );
         }
         Ok(())
     }
@@ -77,8 +94,16 @@ impl Transport for Page {
         let (discord, mail) = (draft.discord(), draft.mail());
         if let Some(id) = &notification.edits {
             let found = self.shared.previews.edit(id, at, discord, mail);
-            let delivered = Outcome::Delivered { remote_id: Some(id.clone()), link: None };
-            return if found { delivered } else { Outcome::MessageGone }.into();
+            let delivered = Outcome::Delivered {
+                remote_id: Some(id.clone()),
+                link: None,
+            };
+            return if found {
+                delivered
+            } else {
+                Outcome::MessageGone
+            }
+            .into();
         }
         let id = notification.attempt.number.to_string();
         self.shared.previews.post(Message {
@@ -90,6 +115,10 @@ impl Transport for Page {
             discord,
             mails: vec![mail],
         });
-        Outcome::Delivered { remote_id: Some(id), link: None }.into()
+        Outcome::Delivered {
+            remote_id: Some(id),
+            link: None,
+        }
+        .into()
     }
 }

@@ -31,6 +31,16 @@ impl Page {
 #[must_use]
 pub fn page(shared: &Shared, head: &Head) -> String {
     let still = head.query("still").is_some();
-    let body = Page { messages: shared.previews.all(), still, now: shared.clock.now() }.to_string();
-    frame("What your phone would show", "/preview", AGAIN.filter(|_| !still), &without_signatures(&body))
+    let body = Page {
+        messages: shared.previews.all(),
+        still,
+        now: shared.clock.now(),
+    }
+    .to_string();
+    frame(
+        "What your phone would show",
+        "/preview",
+        AGAIN.filter(|_| !still),
+        &without_signatures(&body),
+    )
 }

@@ -1,6 +1,8 @@
-//! A message as the JSON of Slack: a `rich_text` block, in which text is never read as markup, and the first line for the lock screen.
+//! A message as the JSON of Slack: a `rich_text` block, in which text is never read as markup, and
+//! the first line for the lock screen.
 //!
-//! The links are text. A button would make Slack call a server of the app, and show a warning because there is none.
+//! The links are text. A button would make Slack call a server of the app, and show a warning
+//! because there is none.
 
 use gjallarhorn_engine::{ChatMessage, Span};
 use serde_json::{Value, json};
@@ -21,8 +23,9 @@ pub(super) fn payload(message: &ChatMessage, mentions: &[Mention]) -> Value {
         elements.push(text(if at == 0 { "\n\n" } else { " · " }));
         elements.push(json!({"type": "link", "url": link.url, "text": link.label}));
     }
-    let mut blocks =
-        vec![json!({"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": elements}]})];
+    let mut blocks = vec![
+        json!({"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": elements}]}),
+    ];
     if !message.footer.is_empty() {
         let footer = json!({"type": "plain_text", "text": escape(&message.footer), "emoji": false});
         blocks.push(json!({"type": "context", "elements": [footer]}));
@@ -51,7 +54,10 @@ fn text(text: &str) -> Value {
     json!({"type": "text", "text": text})
 }
 
-/// The three control characters of Slack's texts, with which `<!channel>` and `<URL|words>` are written.
+/// The three control characters of Slack's texts, with which `<!channel>` and `<URL|words>` are
+/// written.
 fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
 }

@@ -35,10 +35,16 @@ impl TryFrom<String> for Mention {
     type Error = String;
 
     fn try_from(typed: String) -> Result<Mention, String> {
-        let text = typed.trim().trim_start_matches('<').trim_start_matches(['@', '!']).trim_end_matches('>');
+        let text = typed
+            .trim()
+            .trim_start_matches('<')
+            .trim_start_matches(['@', '!'])
+            .trim_end_matches('>');
         let is_id = text.len() >= 9
             && text.starts_with(['U', 'W', 'S'])
-            && text.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
+            && text
+                .bytes()
+                .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
         match text.to_ascii_lowercase() {
             word if word == "channel" || word == "here" => Ok(Mention(word)),
             _ if is_id => Ok(Mention(text.to_owned())),

@@ -1,8 +1,9 @@
-//! Reads the responses of Slack. The Web API answers most errors with status 200 and `{"ok": false, "error": "CODE"}`; an incoming webhook
-//! with a status and the code as plain text.
+//! Reads the responses of Slack. The Web API answers most errors with status 200 and
+//! `{"ok": false, "error": "CODE"}`; an incoming webhook with a status and the code as plain text.
 //!
-//! Sources: <https://docs.slack.dev/reference/methods/chat.update>, <https://docs.slack.dev/apis/web-api/rate-limits>, and the errors of
-//! incoming webhooks in Slack's changelog of 2016-05-17.
+//! Sources: <https://docs.slack.dev/reference/methods/chat.update>,
+//! <https://docs.slack.dev/apis/web-api/rate-limits>, and the errors of incoming webhooks in
+//! Slack's changelog of 2016-05-17.
 
 use std::time::Duration;
 
@@ -12,37 +13,69 @@ use serde_json::Value;
 /// The wait after a 429 that names none.
 const UNNAMED_WAIT: Duration = Duration::from_secs(10);
 /// Why an edit fails although a new message may work.
-const NOT_EDITABLE: [&str; 4] = ["message_not_found", "cant_update_message", "edit_window_closed", "channel_not_found"];
+const NOT_EDITABLE: [&str; 4] = [
+    "message_not_found",
+    "cant_update_message",
+    "edit_window_closed",
+    "channel_not_found",
+];
 
-/// The JSON of a success (`null` from a webhook), or what the failure means. `retry_after` is the header of this name.
+/// The JSON of a success (`null` from a webhook), or what the failure means. `retry_after` is the
+/// header of this name.
 ///
 /// # Errors
 /// Any outcome but `Delivered`.
-pub fn read(status: u16, retry_after: Option<&str>, body: &[u8], is_edit: bool) -> Result<Value, Outcome> {
+pub fn read(
+    status: u16,
+    retry_after: Option<&str>,
+    body: &[u8],
+    is_edit: bool,
+) -> Result<Value, Outcome> {
     let json: Value = serde_json::from_slice(body).unwrap_or_default();
     if status == 200 && (json["ok"] == true || body.trim_ascii() == b"ok") {
         return Ok(json);
     }
-    let code = json["error"].as_str().or_else(|| str::from_utf8(body.trim_ascii()).ok());
+    let code = json["error"]
+        .as_str()
+        .or_else(|| str::from_utf8(body.trim_ascii()).ok());
     let is_letter = |letter: char| letter.is_ascii_lowercase() || letter == '_';
-    let code = code.filter(|code| code.len() <= 64 && code.chars().all(is_letter)).unwrap_or_default();
-    let reason = if code.is_empty() { format!("Slack {status}") } else { format!("Slack {code}") };
+    let code = code
+        .filter(|code| code.len() <= 64 && code.chars().all(is_letter))
+        .unwrap_or_default();
+    let reason = if code.is_empty() {
+        format!("Slack {status}")
+    } else {
+        format!("Slack {code}")
+    };
     Err(match (status, code) {
         (429, _) | (_, "ratelimited" | "rate_limited") => {
-            let wait = retry_after.and_then(|seconds| seconds.trim().parse().ok()).map(Duration::from_secs);
-            Outcome::Retry { after: Some(wait.unwrap_or(UNNAMED_WAIT)), reason: "Slack 429".into() }
+            let wait = retry_after
+                .and_then(|seconds| seconds.trim().parse().ok())
+                .map(Duration::from_secs);
+            Outcome::Retry {
+                after: Some(wait.unwrap_or(UNNAMED_WAIT)),
+                reason: "Slack 429".into(),
+            }
         }
         // Slack says of these that a part of the request may have been carried out.
         (_, "internal_error" | "fatal_error") | (200, "") => Outcome::Ambiguous { reason },
         (408 | 500.., _)
-        | (_, "service_unavailable" | "request_timeout" | "team_added_to_org" | "org_login_required") => {
-            Outcome::Retry { after: None, reason }
-        }
+        | (
+            _,
+            "service_unavailable" | "request_timeout" | "team_added_to_org" | "org_login_required",
+        ) => Outcome::Retry {
+            after: None,
+            reason,
+        },
         _ if is_edit && NOT_EDITABLE.contains(&code) => Outcome::MessageGone,
         _ => match remedy(code) {
-            Some(remedy) => Outcome::Gone { reason: format!("{reason}: {remedy}") },
+            Some(remedy) => Outcome::Gone {
+                reason: format!("{reason}: {remedy}"),
+            },
             None if matches!(status, 200 | 400 | 413) => Outcome::Refused { reason },
-            None => Outcome::Gone { reason: format!("{reason}: not the URL of a webhook, or of Slack's API") },
+            None => Outcome::Gone {
+                reason: format!("{reason}: not the URL of a webhook, or of Slack's API"),
+            },
         },
     })
 }
@@ -55,14 +88,19 @@ fn remedy(code: &str) -> Option<&'static str> {
         | "token_revoked"
         | "token_expired"
         | "account_inactive"
-        | "not_allowed_token_type" => "the token is wrong or was revoked. Copy the Bot User OAuth Token of your app",
-        "missing_scope" => "give the app the scopes chat:write and files:write, and install it again",
-        "not_in_channel" => "invite the app to the channel with /invite",
-        "channel_not_found" => "the channel does not exist, or is private and the app was not invited",
-        "is_archived" | "channel_is_archived" => "the channel is archived",
-        "no_service" | "no_service_id" | "no_team" | "no_active_hooks" | "invalid_token" | "team_disabled" => {
-            "the webhook does not exist or is disabled. Create a new one"
+        | "not_allowed_token_type" => {
+            "the token is wrong or was revoked. Copy the Bot User OAuth Token of your app"
         }
+        "missing_scope" => {
+            "give the app the scopes chat:write and files:write, and install it again"
+        }
+        "not_in_channel" => "invite the app to the channel with /invite",
+        "channel_not_found" => {
+            "the channel does not exist, or is private and the app was not invited"
+        }
+        "is_archived" | "channel_is_archived" => "the channel is archived",
+        "no_service" | "no_service_id" | "no_team" | "no_active_hooks" | "invalid_token"
+        | "team_disabled" => "the webhook does not exist or is disabled. Create a new one",
         "action_prohibited"
         | "posting_to_general_channel_denied"
         | "no_permission"
@@ -97,7 +135,9 @@ impl<'a> MessageId<'a> {
     /// Reads what [`MessageId::stored`] wrote.
     #[must_use]
     pub fn parse(stored: &'a str) -> Option<Self> {
-        stored.split_once('/').and_then(|(channel, ts)| Self::checked(channel, ts))
+        stored
+            .split_once('/')
+            .and_then(|(channel, ts)| Self::checked(channel, ts))
     }
 
     /// `C0123456789/1790000000.000100`, for the journal.
@@ -108,7 +148,10 @@ impl<'a> MessageId<'a> {
 
     fn checked(channel: &'a str, ts: &'a str) -> Option<Self> {
         let is_part = |text: &str| {
-            (1..=40).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.')
+            (1..=40).contains(&text.len())
+                && text
+                    .bytes()
+                    .all(|byte| byte.is_ascii_alphanumeric() || byte == b'.')
         };
         (is_part(channel) && is_part(ts)).then_some(MessageId { channel, ts })
     }
@@ -127,7 +170,12 @@ mod tests {
         for (status, body, is_edit, word) in [
             (200, error("ratelimited"), false, "retry"),
             (200, error("internal_error"), false, "ambiguous"),
-            (200, "<html>Log in to this network".into(), false, "ambiguous"),
+            (
+                200,
+                "<html>Log in to this network".into(),
+                false,
+                "ambiguous",
+            ),
             (200, "{}".into(), false, "ambiguous"),
             (200, error("invalid_blocks"), false, "refused"),
             (200, error("token_revoked"), true, "gone"),
@@ -140,10 +188,20 @@ mod tests {
             (500, "rollup_error".into(), false, "retry"),
             (503, "ok".into(), false, "retry"),
         ] {
-            assert_eq!(outcome_words(&read(status, None, body.as_bytes(), is_edit).unwrap_err()).0, word, "{body}");
+            assert_eq!(
+                outcome_words(&read(status, None, body.as_bytes(), is_edit).unwrap_err()).0,
+                word,
+                "{body}"
+            );
         }
         let wait = Some(Duration::from_secs(30));
-        assert_eq!(read(429, Some("30"), b"", false), Err(Outcome::Retry { after: wait, reason: "Slack 429".into() }));
+        assert_eq!(
+            read(429, Some("30"), b"", false),
+            Err(Outcome::Retry {
+                after: wait,
+                reason: "Slack 429".into()
+            })
+        );
     }
 
     proptest! {

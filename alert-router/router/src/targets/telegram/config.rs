@@ -30,25 +30,36 @@ pub struct Telegram {
 
 impl Telegram {
     pub(super) fn api_url(&self) -> &str {
-        self.api_url.as_deref().unwrap_or("https://api.telegram.org").trim_end_matches('/')
+        self.api_url
+            .as_deref()
+            .unwrap_or("https://api.telegram.org")
+            .trim_end_matches('/')
     }
 
     /// The first mistake. No value is repeated, because it may be the token.
     pub(super) fn error(&self) -> Option<&'static str> {
         if token(&self.bot_token_file.to_string()).is_some() {
-            return Some("bot_token_file: expected the path of a file that contains the token, found the token itself");
+            return Some(
+                "bot_token_file: expected the path of a file that contains the token, found the token itself",
+            );
         }
         let is_bad = Request::new(Method::POST, self.api_url()).is_err()
             || self.api_url().split('/').any(|part| token(part).is_some());
-        is_bad.then_some("api_url: expected a URL such as https://api.telegram.org, without the token")
+        is_bad.then_some(
+            "api_url: expected a URL such as https://api.telegram.org, without the token",
+        )
     }
 }
 
-/// The token in a text, if it is one: `123456:ABC-DEF`, also with the `bot` that precedes it in a URL. It is safe in a path.
+/// The token in a text, if it is one: `123456:ABC-DEF`, also with the `bot` that precedes it in a
+/// URL. It is safe in a path.
 pub(super) fn token(text: &str) -> Option<&str> {
     let token = text.strip_prefix("bot").unwrap_or(text);
     let (bot, key) = token.split_once(':')?;
-    let is_key = key.len() >= 20 && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    let is_key = key.len() >= 20
+        && key
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     (bot.parse::<u64>().is_ok() && is_key).then_some(token)
 }
 
@@ -61,8 +72,12 @@ impl TryFrom<String> for ChatId {
     type Error = &'static str;
 
     fn try_from(text: String) -> Result<ChatId, Self::Error> {
-        let is_name =
-            |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+        let is_name = |name: &str| {
+            !name.is_empty()
+                && name
+                    .bytes()
+                    .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+        };
         match text.trim().replace('−', "-") {
             text if text.strip_prefix('@').is_some_and(is_name) => Ok(ChatId(text)),
             text => text.parse::<i64>().map(ChatId::from).map_err(|_| {
@@ -111,9 +126,17 @@ mod tests {
 
     #[test]
     fn a_chat_is_a_number_or_a_name() {
-        for (typed, id) in [("-1001234567890", "-1001234567890"), ("'42'", "42"), ("'@home_1'", "@home_1")] {
-            let telegram: Telegram = parse("", &format!("bot_token_file: /t\nchat_id: {typed}")).unwrap();
-            assert_eq!((telegram.chat_id.to_string().as_str(), telegram.error()), (id, None));
+        for (typed, id) in [
+            ("-1001234567890", "-1001234567890"),
+            ("'42'", "42"),
+            ("'@home_1'", "@home_1"),
+        ] {
+            let telegram: Telegram =
+                parse("", &format!("bot_token_file: /t\nchat_id: {typed}")).unwrap();
+            assert_eq!(
+                (telegram.chat_id.to_string().as_str(), telegram.error()),
+                (id, None)
+            );
         }
     }
 
@@ -122,10 +145,18 @@ mod tests {
         for text in [
             format!("bot_token_file: {TOKEN}\nchat_id: 1"),
             format!("bot_token_file: /t\nchat_id: {TOKEN}"),
-            format!("bot_token_file: /t\nchat_id: 1\napi_url: https://api.telegram.org/bot{TOKEN}/"),
+            format!(
+                "bot_token_file: /t\nchat_id: 1\napi_url: https://api.telegram.org/bot{TOKEN}/"
+            ),
         ] {
-            let error = parse::<Telegram>("", &text).map(|telegram| telegram.error().unwrap().to_owned());
-            assert!(!error.unwrap_or_else(|error| error.to_string()).contains("planted"), "{text}");
+            let error =
+                parse::<Telegram>("", &text).map(|telegram| telegram.error().unwrap().to_owned());
+            assert!(
+                !error
+                    .unwrap_or_else(|error| error.to_string())
+                    .contains("planted"),
+                "{text}"
+            );
         }
         assert_eq!(token(&format!("bot{TOKEN}")), Some(TOKEN));
         assert_eq!(token(&format!("{TOKEN}/../x")), None);

@@ -16,7 +16,11 @@ pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -
         Ok(source) => source,
         Err(error) => return vec![error.into()],
     };
-    let url = flags.prometheus.as_ref().or(config.prometheus.as_ref()).filter(|_| !flags.offline);
+    let url = flags
+        .prometheus
+        .as_ref()
+        .or(config.prometheus.as_ref())
+        .filter(|_| !flags.offline);
     let remarks = runtime::block_on(async { review::all(&source, url, config).await });
     let finding = |remark: Remark| {
         let kind = match remark.verdict {
@@ -25,7 +29,13 @@ pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -
             Verdict::NotChecked => Kind::NotChecked,
             Verdict::NotInForce => Kind::Mistake,
         };
-        Finding { kind, ..Finding::new(remark.text, "") }
+        Finding {
+            kind,
+            ..Finding::new(remark.text, "")
+        }
     };
-    remarks.map_or_else(|error| vec![error.into()], |remarks| remarks.into_iter().map(finding).collect())
+    remarks.map_or_else(
+        |error| vec![error.into()],
+        |remarks| remarks.into_iter().map(finding).collect(),
+    )
 }

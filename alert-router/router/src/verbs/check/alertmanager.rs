@@ -79,11 +79,18 @@ struct Authorization {
 impl Webhook {
     /// Its URL, unless it is in a file or hidden, as newer versions do. It may contain a secret.
     pub(super) fn url(&self) -> Option<&str> {
-        self.url.as_deref().filter(|url| !matches!(*url, "" | "<secret>"))
+        self.url
+            .as_deref()
+            .filter(|url| !matches!(*url, "" | "<secret>"))
     }
 
     pub(super) fn token_file(&self) -> Option<&str> {
-        self.http_config.as_ref()?.authorization.as_ref()?.credentials_file.as_deref()
+        self.http_config
+            .as_ref()?
+            .authorization
+            .as_ref()?
+            .credentials_file
+            .as_deref()
     }
 }
 
@@ -113,7 +120,10 @@ struct Status {
 
 impl Alert {
     pub(super) fn receivers(&self) -> BTreeSet<&str> {
-        self.receivers.iter().map(|receiver| receiver.name.as_str()).collect()
+        self.receivers
+            .iter()
+            .map(|receiver| receiver.name.as_str())
+            .collect()
     }
 
     pub(super) fn is_suppressed(&self) -> bool {
@@ -159,13 +169,24 @@ impl Silence {
 impl Alertmanager {
     /// The Watchdog alerts of our rules.
     pub(super) fn own_watchdogs(&self) -> impl Iterator<Item = &Alert> {
-        self.watchdogs.iter().filter(|alert| is_ours(WATCHDOG, &alert.annotations))
+        self.watchdogs
+            .iter()
+            .filter(|alert| is_ours(WATCHDOG, &alert.annotations))
     }
 
     /// The webhooks of these receivers.
     pub(super) fn webhooks<'a>(&'a self, names: &BTreeSet<&str>) -> Vec<(&'a str, &'a Webhook)> {
-        let receivers = self.receivers.iter().filter(|receiver| names.contains(receiver.name.as_str()));
-        receivers.flat_map(|one| one.webhook_configs.iter().map(|webhook| (one.name.as_str(), webhook))).collect()
+        let receivers = self
+            .receivers
+            .iter()
+            .filter(|receiver| names.contains(receiver.name.as_str()));
+        receivers
+            .flat_map(|one| {
+                one.webhook_configs
+                    .iter()
+                    .map(|webhook| (one.name.as_str(), webhook))
+            })
+            .collect()
     }
 }
 
@@ -197,7 +218,9 @@ pub(super) async fn ask(server: &Server) -> Result<Alertmanager> {
     Ok(Alertmanager {
         route: Route::new(&route, &Route::default()),
         receivers,
-        watchdogs: server.get("/api/v2/alerts?filter=alertname%3D%22Watchdog%22").await?,
+        watchdogs: server
+            .get("/api/v2/alerts?filter=alertname%3D%22Watchdog%22")
+            .await?,
         figures: figures(server).await.ok(),
         silences: server.get("/api/v2/silences").await.ok(),
         is_alone: about.cluster.peers.is_some_and(|peers| peers.len() == 1),
@@ -209,18 +232,28 @@ async fn figures(server: &Server) -> Result<Figures> {
     let now = date(&response).context("no date")?;
     let page = String::from_utf8_lossy(&response.body);
     let sum = |name: &str, label: &str| {
-        let samples = page.lines().filter_map(|line| line.strip_prefix(name)?.rsplit_once(' '));
+        let samples = page
+            .lines()
+            .filter_map(|line| line.strip_prefix(name)?.rsplit_once(' '));
         let samples = samples.filter(|(labels, _)| labels.contains(label));
         // Whole numbers and seconds, none negative.
-        let sum = samples.filter_map(|(_, value)| value.parse::<f64>().ok()).reduce(|sum, value| sum + value);
+        let sum = samples
+            .filter_map(|(_, value)| value.parse::<f64>().ok())
+            .reduce(|sum, value| sum + value);
         sum.map(|sum| sum as u64)
     };
     let webhooks = |name| sum(name, "integration=\"webhook\"").unwrap_or(0);
     let failed = webhooks("alertmanager_notification_requests_failed_total");
-    let loaded = sum("alertmanager_config_last_reload_success_timestamp_seconds", "").context("no time of a reload")?;
+    let loaded = sum(
+        "alertmanager_config_last_reload_success_timestamp_seconds",
+        "",
+    )
+    .context("no time of a reload")?;
     Ok(Figures {
         now,
-        has_reloaded: sum("alertmanager_config_last_reload_successful", "").context("no result of a reload")? == 1,
+        has_reloaded: sum("alertmanager_config_last_reload_successful", "")
+            .context("no result of a reload")?
+            == 1,
         config_age: now.as_second().unsigned_abs().saturating_sub(loaded),
         accepted: webhooks("alertmanager_notification_requests_total").saturating_sub(failed),
         failed,

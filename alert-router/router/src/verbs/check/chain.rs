@@ -39,24 +39,50 @@ pub(super) struct Chain<'a> {
 impl Chain<'_> {
     /// Says what is right, wrong and unknown in each program.
     pub(super) async fn follow(self, tally: &mut Tally) {
-        let urls = self.flags.alertmanager.as_ref().map_or(&self.config.alertmanagers[..], std::slice::from_ref);
-        let prometheus = match self.flags.prometheus.as_ref().or(self.config.prometheus.as_ref()) {
+        let urls = self
+            .flags
+            .alertmanager
+            .as_ref()
+            .map_or(&self.config.alertmanagers[..], std::slice::from_ref);
+        let prometheus = match self
+            .flags
+            .prometheus
+            .as_ref()
+            .or(self.config.prometheus.as_ref())
+        {
             Some(url) => Some(self.ask_prometheus(url).await),
             None => None,
         };
         let is_expected = prometheus.is_some() || !urls.is_empty();
-        let answers = prometheus.as_ref().and_then(|answers| answers.as_ref().ok());
-        let target_labels = answers.map(prometheus::Prometheus::target_labels).unwrap_or_default();
+        let answers = prometheus
+            .as_ref()
+            .and_then(|answers| answers.as_ref().ok());
+        let target_labels = answers
+            .map(prometheus::Prometheus::target_labels)
+            .unwrap_or_default();
         let mut lacking = Vec::new();
         for url in urls {
-            let topic =
-                if urls.len() > 1 { format!("alertmanager {}", shown(&address(url))) } else { "alertmanager".into() };
+            let topic = if urls.len() > 1 {
+                format!("alertmanager {}", shown(&address(url)))
+            } else {
+                "alertmanager".into()
+            };
             match self.prove(url, &target_labels).await {
                 Ok((alertmanager, findings)) => {
-                    lacking.extend(alertmanager.own_watchdogs().next().is_none().then_some(url.as_str()));
+                    lacking.extend(
+                        alertmanager
+                            .own_watchdogs()
+                            .next()
+                            .is_none()
+                            .then_some(url.as_str()),
+                    );
                     tally.say(&topic, findings);
-                    let is_split = alertmanager.is_alone && urls.len() > 1 && self.config.partner.is_some();
-                    tally.say(&topic, is_split.then(|| Finding::warning(format!("{topic} {NO_CLUSTER}"))));
+                    let is_split =
+                        alertmanager.is_alone && urls.len() > 1 && self.config.partner.is_some();
+                    tally.say(
+                        &topic,
+                        is_split.then(|| Finding::warning(format!("{topic} {NO_CLUSTER}"))),
+                    );
                 }
                 Err(error) => tally.say(&topic, [error.into()]),
             }
@@ -64,7 +90,9 @@ impl Chain<'_> {
         if urls.is_empty() {
             tally.say(
                 "alertmanager",
-                [Finding::not_checked("its URL is unknown. Set `alertmanagers`, or use --alertmanager")],
+                [Finding::not_checked(
+                    "its URL is unknown. Set `alertmanagers`, or use --alertmanager",
+                )],
             );
         }
         tally.say(
@@ -72,7 +100,9 @@ impl Chain<'_> {
             match prometheus {
                 Some(Ok(answers)) => judge_prometheus(&answers, &lacking),
                 Some(Err(error)) => vec![error.into()],
-                None => vec![Finding::not_checked("its URL is unknown. Set `prometheus`, or use --prometheus")],
+                None => vec![Finding::not_checked(
+                    "its URL is unknown. Set `prometheus`, or use --prometheus",
+                )],
             },
         );
         tally.say(
@@ -81,20 +111,30 @@ impl Chain<'_> {
                 Ok(report) => self.judge_router(&report, !urls.is_empty()),
                 Err(error) if is_expected => vec![error.into()],
                 // Before the first start.
-                Err(error) => vec![Finding { kind: Kind::NotChecked, ..error.into() }],
+                Err(error) => vec![Finding {
+                    kind: Kind::NotChecked,
+                    ..error.into()
+                }],
             },
         );
     }
 
     /// What is wrong in the Prometheus at this URL.
     pub(super) async fn prometheus(self, url: &str) -> Vec<Finding> {
-        self.ask_prometheus(url)
-            .await
-            .map_or_else(|error| vec![error.into()], |answers| judge_prometheus(&answers, &[]))
+        self.ask_prometheus(url).await.map_or_else(
+            |error| vec![error.into()],
+            |answers| judge_prometheus(&answers, &[]),
+        )
     }
 
     async fn ask_prometheus(self, url: &str) -> Result<prometheus::Prometheus> {
-        prometheus::ask(&Server::new(url, "prometheus_access", &self.config.prometheus_access, self.credentials)?).await
+        prometheus::ask(&Server::new(
+            url,
+            "prometheus_access",
+            &self.config.prometheus_access,
+            self.credentials,
+        )?)
+        .await
     }
 
     async fn report(self) -> Result<Report> {
@@ -102,32 +142,56 @@ impl Chain<'_> {
     }
 
     /// Judges one Alertmanager. If its Watchdog is missing but not yet late, waits for it.
-    async fn prove(self, url: &str, target_labels: &BTreeSet<String>) -> Result<(Alertmanager, Vec<Finding>)> {
-        let server = Server::new(url, "alertmanager_access", &self.config.alertmanager_access, self.credentials)?;
+    async fn prove(
+        self,
+        url: &str,
+        target_labels: &BTreeSet<String>,
+    ) -> Result<(Alertmanager, Vec<Finding>)> {
+        let server = Server::new(
+            url,
+            "alertmanager_access",
+            &self.config.alertmanager_access,
+            self.credentials,
+        )?;
         let mut ends = None;
         loop {
             let report = self.report().await.ok();
             let alertmanager = alertmanager::ask(&server).await?;
-            let sight =
-                Sight { config: self.config, alertmanager: &alertmanager, report: report.as_ref(), target_labels };
+            let sight = Sight {
+                config: self.config,
+                alertmanager: &alertmanager,
+                report: report.as_ref(),
+                target_labels,
+            };
             let proof::Verdict { findings, due_in } = proof::judge(sight);
             if due_in == 0 || ends.is_some_and(|ends| Instant::now() >= ends) {
                 return Ok((alertmanager, findings));
             }
             ends.get_or_insert_with(|| {
-                print(&format!("waiting up to {} for Alertmanager's next Watchdog\n", exact(due_in)));
+                print(&format!(
+                    "waiting up to {} for Alertmanager's next Watchdog\n",
+                    exact(due_in)
+                ));
                 Instant::now() + Duration::from_secs(due_in)
             });
             sleep(PAUSE).await;
         }
     }
 
-    /// What the router alone can tell. With an Alertmanager, its verdict says which refusals matter.
+    /// What the router alone can tell. With an Alertmanager, its verdict says which refusals
+    /// matter.
     fn judge_router(self, report: &Report, has_alertmanager: bool) -> Vec<Finding> {
-        let watchdog = report.senders.iter().filter_map(|sender| sender.watchdog_age_seconds).min();
+        let watchdog = report
+            .senders
+            .iter()
+            .filter_map(|sender| sender.watchdog_age_seconds)
+            .min();
         let mut findings = vec![Finding::good(match watchdog {
             Some(age) => format!("runs; the last Watchdog arrived {} ago", rounded(age)),
-            None => format!("runs; no Watchdog has arrived since its start {} ago", rounded(report.running_seconds)),
+            None => format!(
+                "runs; no Watchdog has arrived since its start {} ago",
+                rounded(report.running_seconds)
+            ),
         })];
         let is_working = |sender: &SenderReport| {
             sender.refused.is_none() && sender.webhook_age_seconds.is_some_and(|age| age <= LATELY)
@@ -135,7 +199,10 @@ impl Chain<'_> {
         let refusals = missing::refusals(self.config, report, LATELY).into_iter();
         if report.senders.iter().any(is_working) {
             // Anybody can send a wrong token.
-            findings.extend(refusals.map(|finding| Finding { kind: Kind::Warning, ..finding }));
+            findings.extend(refusals.map(|finding| Finding {
+                kind: Kind::Warning,
+                ..finding
+            }));
         } else if !has_alertmanager {
             findings.extend(refusals);
         }
@@ -148,7 +215,10 @@ fn judge_prometheus(answers: &prometheus::Prometheus, lacking: &[&str]) -> Vec<F
     if answers.has_reloaded == Some(false) {
         let what = "its last reload failed, so it still uses an older configuration. A key such as `rule_files` or `scrape_configs` \
                     may be in the file only once. Correct what this reports, and reload it:";
-        return vec![Finding::new(what, "promtool check config /etc/prometheus/prometheus.yml")];
+        return vec![Finding::new(
+            what,
+            "promtool check config /etc/prometheus/prometheus.yml",
+        )];
     }
     let mut findings = scrapes::judge(answers);
     findings.extend(rules::judge(&answers.groups));
@@ -157,7 +227,10 @@ fn judge_prometheus(answers: &prometheus::Prometheus, lacking: &[&str]) -> Vec<F
         findings.push(Finding::not_checked("whether its last reload worked"));
     }
     if are_clean(&findings) {
-        findings.insert(0, Finding::good("scrapes the exporters, has the rules and knows an Alertmanager"));
+        findings.insert(
+            0,
+            Finding::good("scrapes the exporters, has the rules and knows an Alertmanager"),
+        );
     }
     findings
 }

@@ -33,24 +33,41 @@ pub(super) struct Finding {
 impl Finding {
     /// A mistake and the lines that correct it.
     pub(super) fn new(what: impl Into<String>, change: impl Into<String>) -> Finding {
-        Finding { kind: Kind::Mistake, what: what.into(), change: change.into() }
+        Finding {
+            kind: Kind::Mistake,
+            what: what.into(),
+            change: change.into(),
+        }
     }
 
     pub(super) fn good(what: impl Into<String>) -> Finding {
-        Finding { kind: Kind::Good, ..Finding::new(what, "") }
+        Finding {
+            kind: Kind::Good,
+            ..Finding::new(what, "")
+        }
     }
 
     pub(super) fn warning(what: impl Into<String>) -> Finding {
-        Finding { kind: Kind::Warning, ..Finding::new(what, "") }
+        Finding {
+            kind: Kind::Warning,
+            ..Finding::new(what, "")
+        }
     }
 
     pub(super) fn not_checked(what: impl Into<String>) -> Finding {
-        Finding { kind: Kind::NotChecked, ..Finding::new(what, "") }
+        Finding {
+            kind: Kind::NotChecked,
+            ..Finding::new(what, "")
+        }
     }
 
     /// The text for a person, with the lines indented.
     pub(super) fn text(&self, topic: &str) -> String {
-        let lines: String = self.change.lines().map(|line| format!("    {line}\n")).collect();
+        let lines: String = self
+            .change
+            .lines()
+            .map(|line| format!("    {line}\n"))
+            .collect();
         let head = match self.kind {
             Kind::Good => topic.to_owned(),
             Kind::Warning => "warning".to_owned(),
@@ -70,7 +87,9 @@ impl From<Result<String>> for Finding {
 impl From<anyhow::Error> for Finding {
     fn from(error: anyhow::Error) -> Finding {
         Finding::new(
-            format!("{error:#}").replace("?: ", "? ").replace(|letter: char| letter.is_control() && letter != '\n', ""),
+            format!("{error:#}")
+                .replace("?: ", "? ")
+                .replace(|letter: char| letter.is_control() && letter != '\n', ""),
             "",
         )
     }
@@ -78,7 +97,9 @@ impl From<anyhow::Error> for Finding {
 
 /// Whether nothing failed and everything was checked.
 pub(super) fn are_clean(findings: &[Finding]) -> bool {
-    findings.iter().all(|finding| matches!(finding.kind, Kind::Good | Kind::Warning))
+    findings
+        .iter()
+        .all(|finding| matches!(finding.kind, Kind::Good | Kind::Warning))
 }
 
 /// Prints findings and counts them.
@@ -101,7 +122,10 @@ impl Tally {
 /// A text of a server for the terminal: without control characters, and not too long.
 #[must_use]
 pub(super) fn shown(text: &str) -> String {
-    text.chars().filter(|letter| !letter.is_control()).take(LONGEST).collect()
+    text.chars()
+        .filter(|letter| !letter.is_control())
+        .take(LONGEST)
+        .collect()
 }
 
 /// Names in one line: the first ones, and how many more there are.
@@ -110,5 +134,9 @@ pub(super) fn names(names: impl IntoIterator<Item = impl AsRef<str>>) -> String 
     const SHOWN: usize = 8;
     let all: Vec<String> = names.into_iter().map(|name| shown(name.as_ref())).collect();
     let first = all[..all.len().min(SHOWN)].join(", ");
-    if all.len() > SHOWN { format!("{first} and {} more", all.len() - SHOWN) } else { first }
+    if all.len() > SHOWN {
+        format!("{first} and {} more", all.len() - SHOWN)
+    } else {
+        first
+    }
 }

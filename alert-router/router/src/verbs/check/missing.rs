@@ -31,28 +31,55 @@ pub(super) const LOG: &str = "journalctl -u prometheus-alertmanager -n 20";
 const LOOPBACK: &str = "this router listens on the loopback address only";
 
 /// The likeliest cause. The Watchdog goes to `receivers`, at least every `period` seconds.
-pub(super) fn explain(sight: Sight<'_>, report: &Report, receivers: &BTreeSet<&str>, period: u64) -> Finding {
+pub(super) fn explain(
+    sight: Sight<'_>,
+    report: &Report,
+    receivers: &BTreeSet<&str>,
+    period: u64,
+) -> Finding {
     if let Some(finding) = refusals(sight.config, report, period).into_iter().next() {
         return finding;
     }
     let (config, figures) = (sight.config, sight.alertmanager.figures.unwrap_or_default());
-    let lead = format!("its Watchdog does not arrive through the receiver `{}`", names(receivers));
+    let lead = format!(
+        "its Watchdog does not arrive through the receiver `{}`",
+        names(receivers)
+    );
     let webhooks = sight.alertmanager.webhooks(receivers);
-    let wrong: Option<Vec<String>> = webhooks.iter().map(|(_, webhook)| wrong_url(config, webhook.url()?)).collect();
+    let wrong: Option<Vec<String>> = webhooks
+        .iter()
+        .map(|(_, webhook)| wrong_url(config, webhook.url()?))
+        .collect();
     if let Some(why) = wrong.as_ref().and_then(|all| all.first()) {
-        return Finding::new(format!("{lead}: {why}. In alertmanager.yml:"), url_line(config));
+        return Finding::new(
+            format!("{lead}: {why}. In alertmanager.yml:"),
+            url_line(config),
+        );
     }
     if figures.failed == 0 && figures.accepted > 0 {
-        return no_receiver(config, &format!("{lead}, although no webhook fails. They go to another program"));
+        return no_receiver(
+            config,
+            &format!("{lead}, although no webhook fails. They go to another program"),
+        );
     }
-    let mut causes = vec![format!("- Is its URL right? {}", url_line(config).trim_start_matches("- "))];
+    let mut causes = vec![format!(
+        "- Is its URL right? {}",
+        url_line(config).trim_start_matches("- ")
+    )];
     if is_loopback_only(config) {
         causes.push(format!("  No other host works, because {LOOPBACK}. If Alertmanager runs on another machine or in a container, set `listen`."));
     }
-    causes.extend(webhooks.iter().filter_map(|(_, webhook)| token_file(webhook)));
+    causes.extend(
+        webhooks
+            .iter()
+            .filter_map(|(_, webhook)| token_file(webhook)),
+    );
     causes.push(format!("- Its log has the reason: {LOG}"));
     Finding::new(
-        format!("{lead}, so no alert does. {} of its webhooks have failed:", figures.failed),
+        format!(
+            "{lead}, so no alert does. {} of its webhooks have failed:",
+            figures.failed
+        ),
         causes.join("\n"),
     )
 }
@@ -64,7 +91,10 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
         || "give it the user and the password of `endpoint.basic_auth`".to_owned(),
         |file| format!("copy {file} into the file that its `credentials_file` names"),
     );
-    let refused = report.senders.iter().filter_map(|sender| Some((&sender.name, sender.refused?)));
+    let refused = report
+        .senders
+        .iter()
+        .filter_map(|sender| Some((&sender.name, sender.refused?)));
     let finding = |(name, refused): (&String, Refused)| {
         let what = format!(
             "the router refuses the token of the sender `{}` at {}: {} webhooks, the last {} ago. If that is Alertmanager, {change}",
@@ -75,13 +105,17 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
         );
         Finding::new(what, "")
     };
-    refused.filter(|(_, refused)| refused.age_seconds <= within).map(finding).collect()
+    refused
+        .filter(|(_, refused)| refused.age_seconds <= within)
+        .map(finding)
+        .collect()
 }
 
 /// Alertmanager lacks the receiver.
 pub(super) fn no_receiver(config: &Config, what: &str) -> Finding {
-    let what =
-        format!("{what}. Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:");
+    let what = format!(
+        "{what}. Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:"
+    );
     Finding::new(what, receiver(config))
 }
 
@@ -92,7 +126,10 @@ pub(super) fn has_own_port(config: &Config, address: &str) -> bool {
 }
 
 fn is_loopback_only(config: &Config) -> bool {
-    config.listen.iter().all(|address| is_this_machine(without_port(address)))
+    config
+        .listen
+        .iter()
+        .all(|address| is_this_machine(without_port(address)))
 }
 
 /// What is wrong with a URL. Its path is not repeated, because it may contain a secret.
@@ -101,20 +138,36 @@ fn wrong_url(config: &Config, url: &str) -> Option<String> {
     if !is_endpoint(url) {
         Some("its URL lacks the path /v1/alertmanager".to_owned())
     } else if !has_own_port(config, address) {
-        Some(format!("it sends to {}, and this router listens on {}", shown(address), names(&config.listen)))
+        Some(format!(
+            "it sends to {}, and this router listens on {}",
+            shown(address),
+            names(&config.listen)
+        ))
     } else if is_loopback_only(config) && !is_this_machine(without_port(address)) {
-        Some(format!("it sends to {}, but {LOOPBACK}. If it runs on another machine, set `listen`", shown(address)))
+        Some(format!(
+            "it sends to {}, but {LOOPBACK}. If it runs on another machine, set `listen`",
+            shown(address)
+        ))
     } else {
         None
     }
 }
 
 fn url_line(config: &Config) -> String {
-    receiver(config).lines().map(str::trim).find(|line| line.starts_with("- url:")).unwrap_or_default().to_owned()
+    receiver(config)
+        .lines()
+        .map(str::trim)
+        .find(|line| line.starts_with("- url:"))
+        .unwrap_or_default()
+        .to_owned()
 }
 
 fn token_file(webhook: &Webhook) -> Option<String> {
     let file = webhook.token_file()?;
-    let here = if matches!(Path::new(file).try_exists(), Ok(false)) { " This machine has no such file." } else { "" };
+    let here = if matches!(Path::new(file).try_exists(), Ok(false)) {
+        " This machine has no such file."
+    } else {
+        ""
+    };
     Some(format!("- Can it read its token in {}?{here}", shown(file)))
 }

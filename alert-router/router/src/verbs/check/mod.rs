@@ -1,7 +1,8 @@
 //! `check`: is the file good, are the secrets there, does everyone answer? Nothing is sent.
 //!
-//! With the URLs of Prometheus and Alertmanager, [`chain`] follows an alert from its rule to the running router. What these servers
-//! answer is not trusted: it is limited, and cleaned before it is shown. What cannot be seen is called "not checked".
+//! With the URLs of Prometheus and Alertmanager, [`chain`] follows an alert from its rule to the
+//! running router. What these servers answer is not trusted: it is limited, and cleaned before it
+//! is shown. What cannot be seen is called "not checked".
 
 mod alert_settings;
 mod alertmanager;
@@ -56,39 +57,67 @@ is enough";
 #[must_use]
 pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     let source = serve::source(options);
-    let Some(config) = read(&source) else { return WRONG.into() };
+    let Some(config) = read(&source) else {
+        return WRONG.into();
+    };
     print(&match source.file() {
         Some(file) => format!("configuration: {} is good\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),
     });
     let mut tally = Tally::default();
     let mut warnings = source.warnings();
-    warnings.extend(pages::access::warnings(&config, options.web_config.as_deref()));
+    warnings.extend(pages::access::warnings(
+        &config,
+        options.web_config.as_deref(),
+    ));
     warnings.extend(Proxies::from_environment(&environment).warnings());
     warnings.extend(is_on_zfs(&config.state_dir).then(|| ON_ZFS.to_owned()));
     tally.say("configuration", warnings.into_iter().map(Finding::warning));
-    if let Err(error) = look(&config, source.file().as_deref(), options, flags, &mut tally) {
+    if let Err(error) = look(
+        &config,
+        source.file().as_deref(),
+        options,
+        flags,
+        &mut tally,
+    ) {
         complain(error.as_ref());
         return FAILED.into();
     }
     match tally {
-        Tally { failed: 0, not_checked: 0 } => {}
-        Tally { failed: 0, .. } => {
-            print("nothing failed, but not everything was checked: it is not proven that alerts arrive\n")
-        }
+        Tally {
+            failed: 0,
+            not_checked: 0,
+        } => {}
+        Tally { failed: 0, .. } => print(
+            "nothing failed, but not everything was checked: it is not proven that alerts arrive\n",
+        ),
         Tally { failed, .. } => print(&format!("{failed} of these checks failed\n")),
     }
-    if tally.failed == 0 { ExitCode::SUCCESS } else { FAILED.into() }
+    if tally.failed == 0 {
+        ExitCode::SUCCESS
+    } else {
+        FAILED.into()
+    }
 }
 
 /// Prints the mistakes in the Prometheus of a configuration, and returns how many there are.
 pub(super) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {
     let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
-    let chain = Chain { config, credentials, options: &Options::default(), flags: &CheckOptions::default() };
+    let chain = Chain {
+        config,
+        credentials,
+        options: &Options::default(),
+        flags: &CheckOptions::default(),
+    };
     let url = config.prometheus.as_deref().unwrap_or_default();
     let findings = runtime::block_on(async { anyhow::Ok(chain.prometheus(url).await) })?;
     let mut tally = Tally::default();
-    tally.say("prometheus", findings.into_iter().filter(|finding| finding.kind == finding::Kind::Mistake));
+    tally.say(
+        "prometheus",
+        findings
+            .into_iter()
+            .filter(|finding| finding.kind == finding::Kind::Mistake),
+    );
     Ok(tally.failed)
 }
 
@@ -108,7 +137,12 @@ fn look(
     let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
     files::look(config, file, options.web_config.as_deref(), tally);
     if config.remote_targets().next().is_none() {
-        tally.say("targets", [Finding::good("none, so alerts appear on the router's page /preview only")]);
+        tally.say(
+            "targets",
+            [Finding::good(
+                "none, so alerts appear on the router's page /preview only",
+            )],
+        );
     }
     tally.say("alert settings", alert_settings::look(config, file, flags));
     if flags.offline {
@@ -117,14 +151,31 @@ fn look(
     tally.say("services", services::look(config));
     runtime::block_on(async {
         for section in config.sections() {
-            section.check(credentials).await.into_iter().for_each(|(what, found)| tally.say(&what, [found.into()]));
+            section
+                .check(credentials)
+                .await
+                .into_iter()
+                .for_each(|(what, found)| tally.say(&what, [found.into()]));
         }
         if let Some(section) = &config.heartbeat {
-            tally.say("heartbeat", [heartbeat::check(section, credentials).await.into()]);
+            tally.say(
+                "heartbeat",
+                [heartbeat::check(section, credentials).await.into()],
+            );
         }
         tally.say("partner", partner::look(config, credentials).await);
-        tally.say("machine", has_pools().await.then(|| Finding::warning(BESIDE_ZFS)));
-        Chain { config, credentials, options, flags }.follow(tally).await;
+        tally.say(
+            "machine",
+            has_pools().await.then(|| Finding::warning(BESIDE_ZFS)),
+        );
+        Chain {
+            config,
+            credentials,
+            options,
+            flags,
+        }
+        .follow(tally)
+        .await;
         Ok(())
     })
 }
@@ -133,13 +184,21 @@ fn look(
 fn is_on_zfs(folder: &Path) -> bool {
     /// `ZFS_SUPER_MAGIC` of OpenZFS.
     const ZFS: FsType = FsType(0x2fc1_2fc1);
-    let there = folder.ancestors().find(|path| path.exists()).unwrap_or(Path::new("."));
+    let there = folder
+        .ancestors()
+        .find(|path| path.exists())
+        .unwrap_or(Path::new("."));
     statfs(there).is_ok_and(|system| system.filesystem_type() == ZFS)
 }
 
 /// Whether an exporter on this machine monitors ZFS pools.
 async fn has_pools() -> bool {
-    let exporter = Server::new("http://127.0.0.1:19134", "", &Access::default(), &Credentials::default());
+    let exporter = Server::new(
+        "http://127.0.0.1:19134",
+        "",
+        &Access::default(),
+        &Credentials::default(),
+    );
     let page = async { exporter?.page("/metrics").await }.await;
     let is_active = |line: &[u8]| line == b"gjallarhorn_role_active{role=\"zfs\"} 1";
     page.is_ok_and(|page| page.body.split(|byte| *byte == b'\n').any(is_active))

@@ -39,7 +39,10 @@ pub(super) struct Prometheus {
 impl Prometheus {
     /// The names of the labels that it gives to what it scrapes.
     pub(super) fn target_labels(&self) -> BTreeSet<String> {
-        self.targets.iter().flat_map(|target| target.labels.others.keys().cloned()).collect()
+        self.targets
+            .iter()
+            .flat_map(|target| target.labels.others.keys().cloned())
+            .collect()
     }
 }
 
@@ -156,8 +159,12 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
     if let Some(too_old) = too_old(server).await {
         bail!(too_old);
     }
-    let roles: Answer<Found> = server.get("/api/v1/query?query=gjallarhorn_role_active%3D%3D1").await?;
-    let hosts: Answer<Found> = server.get("/api/v1/query?query=node_conformity_info").await?;
+    let roles: Answer<Found> = server
+        .get("/api/v1/query?query=gjallarhorn_role_active%3D%3D1")
+        .await?;
+    let hosts: Answer<Found> = server
+        .get("/api/v1/query?query=node_conformity_info")
+        .await?;
     let nodes: Answer<Found> = server.get("/api/v1/query?query=node_uname_info").await?;
     let rules: Answer<Groups> = server.get("/api/v1/rules?exclude_alerts=true").await?;
     let alertmanagers: Answer<Alertmanagers> = server.get("/api/v1/alertmanagers").await?;
@@ -179,44 +186,74 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
 /// Why it cannot load the rules, if its age is known.
 async fn too_old(server: &Server) -> Option<String> {
     let build: BuildInfo = server.get(BUILD_INFO).await.ok()?;
-    if build.lacks_version() { too_old_by(&server.page(FORMAT_QUERY).await.err()?) } else { build.too_old() }
+    if build.lacks_version() {
+        too_old_by(&server.page(FORMAT_QUERY).await.err()?)
+    } else {
+        build.too_old()
+    }
 }
 
 /// Whether its last reload worked. If that was just now, waits for its effect.
 async fn reload(server: &Server) -> Option<bool> {
     let response = server.page("/api/v1/status/runtimeinfo").await.ok()?;
-    let runtime = serde_json::from_slice::<Answer<Runtime>>(&response.body).ok()?.data;
+    let runtime = serde_json::from_slice::<Answer<Runtime>>(&response.body)
+        .ok()?
+        .data;
     if let Some(now) = date(&response) {
-        tokio::time::sleep(DISCOVERY.saturating_sub(now.duration_since(runtime.last_config_time).unsigned_abs())).await;
+        tokio::time::sleep(
+            DISCOVERY.saturating_sub(now.duration_since(runtime.last_config_time).unsigned_abs()),
+        )
+        .await;
     }
     Some(runtime.reload_config_success)
 }
 
-/// What keeps alerts from Alertmanager. `lacking` are the URLs of those without our Watchdog; the others get it, whatever the URLs say.
+/// What keeps alerts from Alertmanager. `lacking` are the URLs of those without our Watchdog; the
+/// others get it, whatever the URLs say.
 pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding> {
-    let is_listed = |url: &str| prometheus.alertmanagers.iter().any(|one| address(&one.url) == address(url));
+    let is_listed = |url: &str| {
+        prometheus
+            .alertmanagers
+            .iter()
+            .any(|one| address(&one.url) == address(url))
+    };
     let unlisted = lacking.iter().copied().find(|url| !is_listed(url));
     let what = match names(prometheus.alertmanagers.iter().map(|one| &one.url)).as_str() {
-        "" => Some("no alert leaves Prometheus, because it knows no Alertmanager. In prometheus.yml:".to_owned()),
+        "" => Some(
+            "no alert leaves Prometheus, because it knows no Alertmanager. In prometheus.yml:"
+                .to_owned(),
+        ),
         others => unlisted.map(|_| format!("alerts are sent to {others} only. In prometheus.yml:")),
     };
     let target = shown(&unlisted.map_or("HOST:9093".into(), address));
-    let lines = format!("alerting:\n  alertmanagers:\n    - static_configs:\n        - targets: ['{target}']");
+    let lines = format!(
+        "alerting:\n  alertmanagers:\n    - static_configs:\n        - targets: ['{target}']"
+    );
     let relabelled = match &prometheus.alerting {
         Some(alerting) if !alerting.may_divert() => None,
-        Some(_) => Some("`alert_relabel_configs` may drop alerts, or change their name or severity"),
-        None => Some("whether `alert_relabel_configs` drops alerts, because it does not show its configuration"),
+        Some(_) => {
+            Some("`alert_relabel_configs` may drop alerts, or change their name or severity")
+        }
+        None => Some(
+            "whether `alert_relabel_configs` drops alerts, because it does not show its configuration",
+        ),
     };
-    what.map(|what| Finding::new(what, lines)).into_iter().chain(relabelled.map(Finding::not_checked)).collect()
+    what.map(|what| Finding::new(what, lines))
+        .into_iter()
+        .chain(relabelled.map(Finding::not_checked))
+        .collect()
 }
 
 impl Alerting {
     /// Whether an alert may go another way than its rule and the Watchdog suggest.
     fn may_divert(&self) -> bool {
         let diverts = |rule: &Relabel| {
-            matches!(rule.action.as_str(), "drop" | "keep" | "dropequal" | "keepequal")
-                || matches!(rule.target_label.as_str(), "alertname" | "severity")
+            matches!(
+                rule.action.as_str(),
+                "drop" | "keep" | "dropequal" | "keepequal"
+            ) || matches!(rule.target_label.as_str(), "alertname" | "severity")
         };
-        self.alert_relabel_configs.iter().any(diverts) || self.alertmanagers.iter().any(Alerting::may_divert)
+        self.alert_relabel_configs.iter().any(diverts)
+            || self.alertmanagers.iter().any(Alerting::may_divert)
     }
 }

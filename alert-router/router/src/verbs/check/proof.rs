@@ -1,8 +1,8 @@
 //! Whether Alertmanager's alerts arrive at this router.
 //!
-//! Its configuration cannot show that: tokens and newer versions' URLs are hidden. The proof is its Watchdog alert. The running router
-//! must have got the same alert, lately and since Alertmanager's last reload. The webhook names its receiver, and the other alerts
-//! must be routed to that one.
+//! Its configuration cannot show that: tokens and newer versions' URLs are hidden. The proof is its
+//! Watchdog alert. The running router must have got the same alert, lately and since Alertmanager's
+//! last reload. The webhook names its receiver, and the other alerts must be routed to that one.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,8 @@ use super::routing::{self, Alerts, Own, is_endpoint};
 use super::server::address;
 use crate::arrivals::{Report, SenderReport};
 
-/// The longest interval of the Watchdog, in seconds. The router needs it to tell an outage from a recovery.
+/// The longest interval of the Watchdog, in seconds. The router needs it to tell an outage from a
+/// recovery.
 const SELDOM: u64 = 300;
 /// The longest wait for one. The shipped route needs 130 seconds.
 const LONGEST_WAIT: u64 = 150;
@@ -35,7 +36,10 @@ pub(super) struct Verdict {
 
 impl From<Finding> for Verdict {
     fn from(finding: Finding) -> Verdict {
-        Verdict { findings: vec![finding], due_in: 0 }
+        Verdict {
+            findings: vec![finding],
+            due_in: 0,
+        }
     }
 }
 
@@ -51,7 +55,10 @@ struct Arrival<'a> {
 /// Judges one Alertmanager.
 pub(super) fn judge(sight: Sight<'_>) -> Verdict {
     let alertmanager = sight.alertmanager;
-    if alertmanager.figures.is_some_and(|figures| !figures.has_reloaded) {
+    if alertmanager
+        .figures
+        .is_some_and(|figures| !figures.has_reloaded)
+    {
         let what = "its last reload failed, so it still uses an older configuration. A key such as `route` or `receivers` may be in \
                     the file only once. Correct what this reports, and reload it:";
         return Finding::new(what, "amtool check-config /etc/prometheus/alertmanager.yml").into();
@@ -75,25 +82,41 @@ pub(super) fn judge(sight: Sight<'_>) -> Verdict {
         }
     }
     let alerts = Alerts::new(alertmanager, sight.target_labels);
-    verdict.findings.extend(routing::judge(alertmanager, &own, &alerts));
+    verdict
+        .findings
+        .extend(routing::judge(alertmanager, &own, &alerts));
     if let Some(arrival) = arrivals.iter().min_by_key(|arrival| arrival.age) {
         verdict.findings.extend(other_name(sight, arrival.sender));
-        let good = conclusion(alertmanager, arrival, are_clean(&verdict.findings).then(|| alerts.count()));
+        let good = conclusion(
+            alertmanager,
+            arrival,
+            are_clean(&verdict.findings).then(|| alerts.count()),
+        );
         verdict.findings.insert(0, good);
     }
     verdict
 }
 
-/// What the arrival of a Watchdog shows. `routed` is the number of alerts that go the same way, if all do.
-fn conclusion(alertmanager: &Alertmanager, arrival: &Arrival<'_>, routed: Option<usize>) -> Finding {
-    let seen =
-        format!("a Watchdog arrived {} ago through the receiver `{}`", rounded(arrival.age), names([arrival.receiver]));
+/// What the arrival of a Watchdog shows. `routed` is the number of alerts that go the same way, if
+/// all do.
+fn conclusion(
+    alertmanager: &Alertmanager,
+    arrival: &Arrival<'_>,
+    routed: Option<usize>,
+) -> Finding {
+    let seen = format!(
+        "a Watchdog arrived {} ago through the receiver `{}`",
+        rounded(arrival.age),
+        names([arrival.receiver])
+    );
     match (alertmanager.figures, routed) {
-        (None, _) => {
-            Finding::not_checked(format!("{seen}, but its /metrics cannot be read, which show reloads and failures"))
-        }
+        (None, _) => Finding::not_checked(format!(
+            "{seen}, but its /metrics cannot be read, which show reloads and failures"
+        )),
         (Some(figures), _) if figures.accepted == 0 && figures.failed > 0 => Finding::new(
-            format!("{seen}, but from another Alertmanager: all webhooks of this one have failed. Its log says why:"),
+            format!(
+                "{seen}, but from another Alertmanager: all webhooks of this one have failed. Its log says why:"
+            ),
             missing::LOG,
         ),
         (Some(figures), _) if figures.accepted == 0 => Finding::not_checked(format!(
@@ -108,21 +131,44 @@ fn conclusion(alertmanager: &Alertmanager, arrival: &Arrival<'_>, routed: Option
 
 /// The Watchdogs that prove something now.
 fn arrivals(sight: Sight<'_>) -> Vec<Arrival<'_>> {
-    let Sight { alertmanager, report, .. } = sight;
-    let config_age = alertmanager.figures.map_or(u64::MAX, |figures| figures.config_age);
+    let Sight {
+        alertmanager,
+        report,
+        ..
+    } = sight;
+    let config_age = alertmanager
+        .figures
+        .map_or(u64::MAX, |figures| figures.config_age);
     let mut arrivals = Vec::new();
     // A refusal is listed until the next webhook is accepted, so the token may have changed since.
-    for sender in report.iter().flat_map(|report| &report.senders).filter(|sender| sender.refused.is_none()) {
-        for (receiver, got) in sender.receivers.iter().flat_map(|one| one.watchdogs.iter().map(move |got| (one, got))) {
-            let Some(watchdog) = alertmanager.watchdogs.iter().find(|one| one.fingerprint == got.fingerprint) else {
+    for sender in report
+        .iter()
+        .flat_map(|report| &report.senders)
+        .filter(|sender| sender.refused.is_none())
+    {
+        for (receiver, got) in sender
+            .receivers
+            .iter()
+            .flat_map(|one| one.watchdogs.iter().map(move |got| (one, got)))
+        {
+            let Some(watchdog) = alertmanager
+                .watchdogs
+                .iter()
+                .find(|one| one.fingerprint == got.fingerprint)
+            else {
                 continue;
             };
             let (receiver, age) = (receiver.name.as_str(), got.age_seconds);
-            let period =
-                route_of(alertmanager, watchdog, &[receiver].into()).map(|route| route.period().min(2 * SELDOM));
+            let period = route_of(alertmanager, watchdog, &[receiver].into())
+                .map(|route| route.period().min(2 * SELDOM));
             // Both ages are whole seconds.
             if period.is_some_and(|period| age <= period + SLACK) && age + 2 < config_age {
-                arrivals.push(Arrival { sender, receiver, watchdog, age });
+                arrivals.push(Arrival {
+                    sender,
+                    receiver,
+                    watchdog,
+                    age,
+                });
             }
         }
     }
@@ -130,9 +176,21 @@ fn arrivals(sight: Sight<'_>) -> Vec<Arrival<'_>> {
 }
 
 /// The route that sends an alert to one of the receivers.
-fn route_of<'a>(alertmanager: &'a Alertmanager, alert: &Alert, receivers: &BTreeSet<&str>) -> Option<&'a Route> {
-    let known = Known { labels: &alert.labels, open: &BTreeSet::new() };
-    alertmanager.route.fate(known, receivers).arrivals.into_iter().min_by_key(|route| route.period())
+fn route_of<'a>(
+    alertmanager: &'a Alertmanager,
+    alert: &Alert,
+    receivers: &BTreeSet<&str>,
+) -> Option<&'a Route> {
+    let known = Known {
+        labels: &alert.labels,
+        open: &BTreeSet::new(),
+    };
+    alertmanager
+        .route
+        .fate(known, receivers)
+        .arrivals
+        .into_iter()
+        .min_by_key(|route| route.period())
 }
 
 /// The receivers that lead to this router.
@@ -140,21 +198,34 @@ fn own<'a>(sight: Sight<'a>, arrivals: &[Arrival<'a>]) -> Own<'a> {
     let alertmanager = sight.alertmanager;
     let proven = proven_receivers(alertmanager, arrivals);
     let (mut likely, mut hidden) = (proven.clone(), BTreeSet::new());
-    let all = alertmanager.receivers.iter().map(|one| one.name.as_str()).collect();
+    let all = alertmanager
+        .receivers
+        .iter()
+        .map(|one| one.name.as_str())
+        .collect();
     for (name, webhook) in alertmanager.webhooks(&all) {
         match webhook.url() {
             _ if name.contains("gjallarhorn") || has_ever_sent(sight, name) => likely.insert(name),
-            Some(url) if is_endpoint(url) || missing::has_own_port(sight.config, &address(url)) => likely.insert(name),
+            Some(url) if is_endpoint(url) || missing::has_own_port(sight.config, &address(url)) => {
+                likely.insert(name)
+            }
             Some(_) => continue,
             None => hidden.insert(name),
         };
     }
     // Behind a hidden URL may be this router, whatever the receiver is called.
-    Own { proven, likely: if likely.is_empty() { hidden } else { likely } }
+    Own {
+        proven,
+        likely: if likely.is_empty() { hidden } else { likely },
+    }
 }
 
-/// The receivers of the Watchdogs, and the others through which the same senders have sent since the last reload.
-fn proven_receivers<'a>(alertmanager: &Alertmanager, arrivals: &[Arrival<'a>]) -> BTreeSet<&'a str> {
+/// The receivers of the Watchdogs, and the others through which the same senders have sent since
+/// the last reload.
+fn proven_receivers<'a>(
+    alertmanager: &Alertmanager,
+    arrivals: &[Arrival<'a>],
+) -> BTreeSet<&'a str> {
     let config_age = alertmanager.figures.map_or(0, |figures| figures.config_age);
     let mut proven = BTreeSet::new();
     for arrival in arrivals {
@@ -170,8 +241,14 @@ fn proven_receivers<'a>(alertmanager: &Alertmanager, arrivals: &[Arrival<'a>]) -
 }
 
 fn has_ever_sent(sight: Sight<'_>, receiver: &str) -> bool {
-    let Some(report) = sight.report else { return false };
-    report.senders.iter().flat_map(|sender| &sender.receivers).any(|one| one.name == receiver)
+    let Some(report) = sight.report else {
+        return false;
+    };
+    report
+        .senders
+        .iter()
+        .flat_map(|sender| &sender.receivers)
+        .any(|one| one.name == receiver)
 }
 
 fn no_watchdog(alertmanager: &Alertmanager) -> Finding {
@@ -192,7 +269,8 @@ fn follow(sight: Sight<'_>, watchdog: &Alert, own: &Own<'_>, arrivals: &[Arrival
         own.name()
     );
     if watchdog.is_suppressed() {
-        let what = format!("the alert `Watchdog` is silenced or inhibited, {BLIND}. Find the silence:");
+        let what =
+            format!("the alert `Watchdog` is silenced or inhibited, {BLIND}. Find the silence:");
         return Finding::new(what, "amtool silence query alertname=Watchdog").into();
     }
     let receivers = &watchdog.receivers() & &own.likely;
@@ -211,13 +289,20 @@ fn follow(sight: Sight<'_>, watchdog: &Alert, own: &Own<'_>, arrivals: &[Arrival
         );
         return Finding::new(what, lines).into();
     }
-    if arrivals.iter().any(|arrival| arrival.watchdog.fingerprint == watchdog.fingerprint) {
+    if arrivals
+        .iter()
+        .any(|arrival| arrival.watchdog.fingerprint == watchdog.fingerprint)
+    {
         return Verdict::default();
     }
     let Some(report) = sight.report else {
-        return Finding::not_checked("whether its webhooks arrive, which only the running router knows").into();
+        return Finding::not_checked(
+            "whether its webhooks arrive, which only the running router knows",
+        )
+        .into();
     };
-    let due_in = (route.period().max(route.group_wait) + SLACK).saturating_sub(undisturbed(sight, report, watchdog));
+    let due_in = (route.period().max(route.group_wait) + SLACK)
+        .saturating_sub(undisturbed(sight, report, watchdog));
     if due_in > LONGEST_WAIT {
         return Finding::not_checked(format!(
             "its next Watchdog may take {}. Run this check again then",
@@ -225,27 +310,55 @@ fn follow(sight: Sight<'_>, watchdog: &Alert, own: &Own<'_>, arrivals: &[Arrival
         ))
         .into();
     }
-    Verdict { findings: vec![missing::explain(sight, report, &receivers, route.period() + SLACK)], due_in }
+    Verdict {
+        findings: vec![missing::explain(
+            sight,
+            report,
+            &receivers,
+            route.period() + SLACK,
+        )],
+        due_in,
+    }
 }
 
 /// For how many seconds the Watchdog has had the chance to arrive.
 fn undisturbed(sight: Sight<'_>, report: &Report, watchdog: &Alert) -> u64 {
     let figures = sight.alertmanager.figures.unwrap_or_default();
-    let fires_for = u64::try_from(figures.now.as_second() - watchdog.starts_at.as_second()).unwrap_or(0);
-    let refusals = report.senders.iter().filter_map(|sender| Some(sender.refused?.first_age_seconds));
-    refusals.chain([report.running_seconds, figures.config_age, fires_for.saturating_sub(RESEND)]).min().unwrap_or(0)
+    let fires_for =
+        u64::try_from(figures.now.as_second() - watchdog.starts_at.as_second()).unwrap_or(0);
+    let refusals = report
+        .senders
+        .iter()
+        .filter_map(|sender| Some(sender.refused?.first_age_seconds));
+    refusals
+        .chain([
+            report.running_seconds,
+            figures.config_age,
+            fires_for.saturating_sub(RESEND),
+        ])
+        .min()
+        .unwrap_or(0)
 }
 
 /// The configuration expects this Alertmanager under another name than it uses.
 fn other_name(sight: Sight<'_>, sender: &SenderReport) -> Option<Finding> {
-    let heard = sight.report?.senders.iter().filter(|sender| sender.webhook_age_seconds.is_some());
+    let heard = sight
+        .report?
+        .senders
+        .iter()
+        .filter(|sender| sender.webhook_age_seconds.is_some());
     let heard: BTreeSet<&String> = heard.map(|sender| &sender.name).collect();
-    let expected =
-        sight.config.senders.iter().filter(|(_, sender)| sender.silent_after.is_some()).map(|(name, _)| name);
+    let expected = sight
+        .config
+        .senders
+        .iter()
+        .filter(|(_, sender)| sender.silent_after.is_some())
+        .map(|(name, _)| name);
     let unheard: Vec<&String> = expected.filter(|name| !heard.contains(name)).collect();
     let (name, others) = (names([&sender.name]), names(&unheard));
     let what = format!(
         "Alertmanager sends under the name `{name}`, but `senders` expects `{others}`, which has sent nothing and will be reported as silent"
     );
-    (!unheard.is_empty() && !sight.config.senders.contains_key(&sender.name)).then(|| Finding::warning(what))
+    (!unheard.is_empty() && !sight.config.senders.contains_key(&sender.name))
+        .then(|| Finding::warning(what))
 }

@@ -41,7 +41,10 @@ struct Rule {
 impl Rule {
     /// The alert that it is, or that it works for.
     fn alert(&self) -> &str {
-        self.labels.get("alertname").filter(|_| self.is_recording()).unwrap_or(&self.name)
+        self.labels
+            .get("alertname")
+            .filter(|_| self.is_recording())
+            .unwrap_or(&self.name)
     }
 
     fn is_recording(&self) -> bool {
@@ -56,7 +59,10 @@ impl Rule {
 /// Essential rules that are missing or old, and rules that are slow or fail.
 pub(super) fn judge(groups: &[Group]) -> Vec<Finding> {
     let rules: Vec<&Rule> = groups.iter().flat_map(|group| &group.rules).collect();
-    let mut findings: Vec<Finding> = [missing(&rules), old(groups), slow(groups)].into_iter().flatten().collect();
+    let mut findings: Vec<Finding> = [missing(&rules), old(groups), slow(groups)]
+        .into_iter()
+        .flatten()
+        .collect();
     for rule in rules.iter().filter(|rule| rule.health == "err") {
         let what = format!("the rule {} fails, so it cannot fire:", shown(rule.alert()));
         findings.push(Finding::new(what, shown(&rule.last_error)));
@@ -69,16 +75,26 @@ fn missing(rules: &[&Rule]) -> Option<Finding> {
         let named = || rules.iter().filter(|rule| rule.alert() == alert.name);
         let has_records = !alert.has_records || named().any(|rule| rule.is_recording());
         // A user's own version of a rule counts. Many projects have a Watchdog.
-        let mut alerting = named().filter(|rule| !rule.is_recording() && (alert.name != WATCHDOG || rule.is_ours()));
+        let mut alerting = named()
+            .filter(|rule| !rule.is_recording() && (alert.name != WATCHDOG || rule.is_ours()));
         alerting.any(|rule| has_records || !has_evidence(&rule.annotations))
     };
     let gone: Vec<&Alert> = ALERTS.iter().filter(|alert| !is_loaded(alert)).collect();
-    let is_hidden = gone.iter().any(|alert| alert.name == WATCHDOG) && rules.iter().any(|rule| rule.name == WATCHDOG);
+    let is_hidden = gone.iter().any(|alert| alert.name == WATCHDOG)
+        && rules.iter().any(|rule| rule.name == WATCHDOG);
     let what = format!(
         "these alerts can never fire, because their rules are not loaded: {}.{} The package gjallarhorn-exporter contains {}. With the \
          Prometheus Operator, the rules need the labels of its `ruleSelector`. Otherwise put this into prometheus.yml, and reload it:",
-        names(gone.iter().map(|alert| &alert.name).collect::<BTreeSet<_>>()),
-        if is_hidden { " The Watchdog that it has is that of another project." } else { "" },
+        names(
+            gone.iter()
+                .map(|alert| &alert.name)
+                .collect::<BTreeSet<_>>()
+        ),
+        if is_hidden {
+            " The Watchdog that it has is that of another project."
+        } else {
+            ""
+        },
         gone.iter()
             .map(|alert| alert.file.as_str())
             .collect::<BTreeSet<_>>()
@@ -97,24 +113,35 @@ fn old(groups: &[Group]) -> Option<Finding> {
     let is_old = |rule: &Rule| {
         rule.is_ours()
             && !has_evidence(&rule.annotations)
-            && ALERTS.iter().any(|alert| is_same(alert, rule) && alert.has_evidence)
+            && ALERTS
+                .iter()
+                .any(|alert| is_same(alert, rule) && alert.has_evidence)
     };
-    let files: BTreeSet<&str> =
-        groups.iter().filter(|group| group.rules.iter().any(is_old)).map(|group| group.file.as_str()).collect();
+    let files: BTreeSet<&str> = groups
+        .iter()
+        .filter(|group| group.rules.iter().any(is_old))
+        .map(|group| group.file.as_str())
+        .collect();
     let what = format!(
         "these rule files are of an older release, whose alerts end when data is missing: {}. Upgrade the package or the chart, or \
          write them again, and reload Prometheus:",
         names(&files)
     );
     // They keep working, and may be a person's own copies.
-    (!files.is_empty())
-        .then(|| Finding { kind: Kind::Warning, ..Finding::new(what, "gjallarhorn-router rules FOLDER") })
+    (!files.is_empty()).then(|| Finding {
+        kind: Kind::Warning,
+        ..Finding::new(what, "gjallarhorn-router rules FOLDER")
+    })
 }
 
 fn slow(groups: &[Group]) -> Option<Finding> {
-    let ours = groups.iter().filter(|group| group.rules.iter().any(Rule::is_ours));
+    let ours = groups
+        .iter()
+        .filter(|group| group.rules.iter().any(Rule::is_ours));
     let seconds = |group: &Group| group.interval.ceil() as u64;
-    let slowest = ours.max_by_key(|group| seconds(group)).filter(|group| seconds(group) > LONGEST_INTERVAL)?;
+    let slowest = ours
+        .max_by_key(|group| seconds(group))
+        .filter(|group| seconds(group) > LONGEST_INTERVAL)?;
     let what = format!(
         "the rules of `{}` are evaluated only every {}, and need it at least every 2 min. In prometheus.yml:",
         shown(&slowest.name),

@@ -25,27 +25,36 @@ pub(super) fn judge(prometheus: &Prometheus) -> Vec<Finding> {
     findings.extend(instances(prometheus));
     findings.extend(node_instances(prometheus));
     findings.extend(intervals(prometheus));
-    let new = ours(prometheus).filter(|target| target.health == "unknown").map(|target| &target.labels.origin.instance);
+    let new = ours(prometheus)
+        .filter(|target| target.health == "unknown")
+        .map(|target| &target.labels.origin.instance);
     let new: BTreeSet<&String> = new.collect();
-    findings.extend((!new.is_empty()).then(|| Finding::not_checked(format!("not scraped yet: {}", names(new)))));
+    findings.extend(
+        (!new.is_empty()).then(|| Finding::not_checked(format!("not scraped yet: {}", names(new)))),
+    );
     findings
 }
 
 /// The exporters and the router.
 fn ours(prometheus: &Prometheus) -> impl Iterator<Item = &Target> {
-    prometheus
-        .targets
-        .iter()
-        .filter(|target| [JOB, ROUTER_JOB].iter().any(|job| target.labels.origin.job.contains(job)))
+    prometheus.targets.iter().filter(|target| {
+        [JOB, ROUTER_JOB]
+            .iter()
+            .any(|job| target.labels.origin.job.contains(job))
+    })
 }
 
 /// Nobody is told when a router is down that is not scraped.
 fn router(prometheus: &Prometheus) -> Option<Finding> {
-    let routers: Vec<&Target> =
-        ours(prometheus).filter(|target| target.labels.origin.job.contains(ROUTER_JOB)).collect();
+    let routers: Vec<&Target> = ours(prometheus)
+        .filter(|target| target.labels.origin.job.contains(ROUTER_JOB))
+        .collect();
     if routers.is_empty() {
         let what = "no gjallarhorn-router is scraped, so no alert reports when it is down. Add this job to prometheus.yml, and reload it:";
-        return Some(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193))));
+        return Some(Finding::new(
+            what,
+            format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193)),
+        ));
     }
     let down = routers.iter().find(|target| target.health == "down")?;
     let (url, error) = (shown(&address(&down.scrape_url)), shown(&down.last_error));
@@ -56,13 +65,16 @@ fn router(prometheus: &Prometheus) -> Option<Finding> {
 }
 
 fn intervals(prometheus: &Prometheus) -> Vec<Finding> {
-    let jobs =
-        ours(prometheus).filter_map(|target| Some((&target.labels.origin.job, seconds(&target.scrape_interval)?)));
-    let slow: BTreeMap<&String, u64> = jobs.filter(|(_, interval)| *interval > LONGEST_INTERVAL).collect();
+    let jobs = ours(prometheus)
+        .filter_map(|target| Some((&target.labels.origin.job, seconds(&target.scrape_interval)?)));
+    let slow: BTreeMap<&String, u64> = jobs
+        .filter(|(_, interval)| *interval > LONGEST_INTERVAL)
+        .collect();
     let finding = |(job, interval): (&String, u64)| {
         let (job, interval) = (shown(job), exact(interval));
-        let what =
-            format!("the job `{job}` is scraped only every {interval}, and the rules need it at least every 2 min:");
+        let what = format!(
+            "the job `{job}` is scraped only every {interval}, and the rules need it at least every 2 min:"
+        );
         Finding::new(what, format!("- job_name: {job}\n  scrape_interval: 1m"))
     };
     slow.into_iter().map(finding).collect()
@@ -71,7 +83,11 @@ fn intervals(prometheus: &Prometheus) -> Vec<Finding> {
 /// Exporters that are not scraped, do not answer, or are in a job that the rules do not know.
 fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let wrong: BTreeSet<&str> = prometheus.roles.iter().map(|series| series.metric.origin.job.as_str()).collect();
+    let wrong: BTreeSet<&str> = prometheus
+        .roles
+        .iter()
+        .map(|series| series.metric.origin.job.as_str())
+        .collect();
     for job in wrong.into_iter().filter(|job| !job.contains(JOB)) {
         let job = shown(job);
         let what = format!(
@@ -79,14 +95,23 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
         );
         findings.push(Finding::new(what, format!("- job_name: {JOB}-{job}")));
     }
-    let ours: Vec<&Target> =
-        prometheus.targets.iter().filter(|target| target.labels.origin.job.contains(JOB)).collect();
+    let ours: Vec<&Target> = prometheus
+        .targets
+        .iter()
+        .filter(|target| target.labels.origin.job.contains(JOB))
+        .collect();
     if ours.is_empty() && prometheus.roles.is_empty() {
         let what = "no gjallarhorn-exporter is scraped, so nothing is monitored. Run `setup HOST...`, or add this job to prometheus.yml, and reload it:";
-        findings.push(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(JOB, 19134))));
+        findings.push(Finding::new(
+            what,
+            format!("scrape_configs:\n{}", scrape_job(JOB, 19134)),
+        ));
     }
     for target in ours.iter().filter(|target| target.health == "down") {
-        let (instance, error) = (shown(&target.labels.origin.instance), shown(&target.last_error));
+        let (instance, error) = (
+            shown(&target.labels.origin.instance),
+            shown(&target.last_error),
+        );
         let what = format!(
             "the exporter of {instance} does not answer: {error}. {JUST_STARTED} Otherwise see whether it runs, on its host:"
         );
@@ -108,7 +133,11 @@ const RELABEL: &str = "    relabel_configs:
 
 /// The URL of each page that is scraped.
 fn urls(prometheus: &Prometheus) -> BTreeMap<&Origin, &str> {
-    prometheus.targets.iter().map(|target| (&target.labels.origin, target.scrape_url.as_str())).collect()
+    prometheus
+        .targets
+        .iter()
+        .map(|target| (&target.labels.origin, target.scrape_url.as_str()))
+        .collect()
 }
 
 /// A role that is scraped twice: by two jobs at one URL, or for one host.
@@ -116,8 +145,17 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
     let urls = urls(prometheus);
     let mut seen: BTreeMap<(&str, &str), &Origin> = BTreeMap::new();
     let mut pairs = BTreeSet::new();
-    for Series { metric: Labels { origin, role, .. } } in &prometheus.roles {
-        for place in [Some(without_port(&origin.instance)), urls.get(origin).copied()].into_iter().flatten() {
+    for Series {
+        metric: Labels { origin, role, .. },
+    } in &prometheus.roles
+    {
+        for place in [
+            Some(without_port(&origin.instance)),
+            urls.get(origin).copied(),
+        ]
+        .into_iter()
+        .flatten()
+        {
             let first = *seen.entry((role, place)).or_insert(origin);
             if first != origin {
                 pairs.insert((first, origin));
@@ -129,7 +167,13 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
             "the exporter of {} is scraped twice, so every alert comes twice. Remove one of these:",
             shown(without_port(&one.instance))
         );
-        let line = |origin: &Origin| format!("job `{}`, instance `{}`", shown(&origin.job), shown(&origin.instance));
+        let line = |origin: &Origin| {
+            format!(
+                "job `{}`, instance `{}`",
+                shown(&origin.job),
+                shown(&origin.instance)
+            )
+        };
         Finding::new(what, format!("{}\n{}", line(one), line(other)))
     };
     pairs.into_iter().map(finding).collect()
@@ -137,47 +181,75 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
 
 /// Exporters whose `instance` is not the host's name.
 fn instances(prometheus: &Prometheus) -> Vec<Finding> {
-    let known: BTreeMap<&Origin, &str> =
-        prometheus.hosts.iter().map(|series| (&series.metric.origin, series.metric.hostname.as_str())).collect();
-    let ours: BTreeSet<&Origin> = prometheus.roles.iter().map(|series| &series.metric.origin).collect();
+    let known: BTreeMap<&Origin, &str> = prometheus
+        .hosts
+        .iter()
+        .map(|series| (&series.metric.origin, series.metric.hostname.as_str()))
+        .collect();
+    let ours: BTreeSet<&Origin> = prometheus
+        .roles
+        .iter()
+        .map(|series| &series.metric.origin)
+        .collect();
     let (urls, mut findings) = (urls(prometheus), Vec::new());
     for origin in ours {
         let hostname = known.get(origin).copied().filter(|name| !name.is_empty());
         let is_address = origin.instance.contains(':') || is_ip(&origin.instance);
-        let is_other =
-            hostname.is_some_and(|name| !short(name).eq_ignore_ascii_case(short(without_port(&origin.instance))));
+        let is_other = hostname.is_some_and(|name| {
+            !short(name).eq_ignore_ascii_case(short(without_port(&origin.instance)))
+        });
         if is_address || is_other {
             let (job, instance) = (shown(&origin.job), shown(&origin.instance));
             let name = hostname.map_or_else(|| "HOST".to_owned(), shown);
             let what = format!(
                 "`instance` is `{instance}` and not the name of the host, which is the first word on your phone. In the job `{job}`:"
             );
-            let target = shown(&urls.get(origin).map_or("HOST:19134".into(), |url| address(url)));
-            let lines = format!("static_configs:\n  - targets: ['{target}']\n    labels: {{ instance: {name} }}");
+            let target = shown(
+                &urls
+                    .get(origin)
+                    .map_or("HOST:19134".into(), |url| address(url)),
+            );
+            let lines = format!(
+                "static_configs:\n  - targets: ['{target}']\n    labels: {{ instance: {name} }}"
+            );
             findings.push(Finding::new(what, lines));
         }
     }
     findings
 }
 
-/// node_exporters whose `instance` does not name their host. It is only a warning, because their jobs are the user's own.
+/// node_exporters whose `instance` does not name their host. It is only a warning, because their
+/// jobs are the user's own.
 fn node_instances(prometheus: &Prometheus) -> Vec<Finding> {
     let (urls, mut findings) = (urls(prometheus), Vec::new());
-    for Series { metric: Labels { origin, others, .. } } in &prometheus.nodes {
-        let (Some(name), Some(url)) = (others.get("nodename"), urls.get(origin)) else { continue };
+    for Series {
+        metric: Labels { origin, others, .. },
+    } in &prometheus.nodes
+    {
+        let (Some(name), Some(url)) = (others.get("nodename"), urls.get(origin)) else {
+            continue;
+        };
         let called = without_port(&origin.instance);
         // Any other name was chosen by a person. In a container, `nodename` is not the host's.
         if called != "localhost" && !is_ip(called) {
             continue;
         }
         let (job, called, name) = (shown(&origin.job), shown(called), shown(short(name)));
-        let what = format!("alerts from the node_exporter of {name} call their host `{called}`. In the job `{job}`:");
+        let what = format!(
+            "alerts from the node_exporter of {name} call their host `{called}`. In the job `{job}`:"
+        );
         let lines = if others.contains_key("pod") {
             "relabelings: [{sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: instance}]".to_owned()
         } else {
-            format!("static_configs:\n  - targets: ['{}']\n    labels: {{ instance: {name} }}", shown(&address(url)))
+            format!(
+                "static_configs:\n  - targets: ['{}']\n    labels: {{ instance: {name} }}",
+                shown(&address(url))
+            )
         };
-        findings.push(Finding { kind: Kind::Warning, ..Finding::new(what, lines) });
+        findings.push(Finding {
+            kind: Kind::Warning,
+            ..Finding::new(what, lines)
+        });
     }
     findings
 }

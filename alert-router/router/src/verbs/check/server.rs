@@ -27,24 +27,40 @@ pub(super) struct Server {
 
 impl Server {
     /// The server at `url`, with the settings of the section `key`.
-    pub(super) fn new(url: &str, key: &'static str, access: &Access, credentials: &Credentials) -> Result<Server> {
-        let limits = Settings { body_limit: LIMIT_BYTES, ..Settings::default() };
-        Ok(Server { api: Api::new(url, access, credentials, limits)?, key })
+    pub(super) fn new(
+        url: &str,
+        key: &'static str,
+        access: &Access,
+        credentials: &Credentials,
+    ) -> Result<Server> {
+        let limits = Settings {
+            body_limit: LIMIT_BYTES,
+            ..Settings::default()
+        };
+        Ok(Server {
+            api: Api::new(url, access, credentials, limits)?,
+            key,
+        })
     }
 
     /// Reads JSON from a path of the API.
     pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
         let answer = serde_json::from_slice(&self.page(path).await?.body);
-        answer
-            .ok()
-            .with_context(|| format!("{} does not answer as expected. Is this the right server?", self.url(path)))
+        answer.ok().with_context(|| {
+            format!(
+                "{} does not answer as expected. Is this the right server?",
+                self.url(path)
+            )
+        })
     }
 
     /// Reads a page.
     pub(super) async fn page(&self, path: &str) -> Result<Response> {
         let (url, key) = (self.url(path), self.key);
         let response = match self.api.get(path).await {
-            Err(error) if error.kind == ErrorKind::Tls => bail!("{error} (`{key}.extra_root_file`)"),
+            Err(error) if error.kind == ErrorKind::Tls => {
+                bail!("{error} (`{key}.extra_root_file`)")
+            }
             response => response?,
         };
         match response.status {
@@ -54,19 +70,29 @@ impl Server {
                     "{url} answers with status {status}. Set or correct `{key}.basic_auth` or `{key}.bearer_token_file`"
                 )
             }
-            503 => bail!("{url} answers with status 503. If it is still starting, run this check again later"),
-            status => bail!("{url} answers with status {status}. Is this the right server, with its scheme and path?"),
+            503 => bail!(
+                "{url} answers with status 503. If it is still starting, run this check again later"
+            ),
+            status => bail!(
+                "{url} answers with status {status}. Is this the right server, with its scheme and path?"
+            ),
         }
     }
 
     fn url(&self, path: &str) -> String {
-        format!("{}{}", self.api.url(), path.split('?').next().unwrap_or(path))
+        format!(
+            "{}{}",
+            self.api.url(),
+            path.split('?').next().unwrap_or(path)
+        )
     }
 }
 
 /// The time by the server's clock.
 pub(super) fn date(response: &Response) -> Option<Timestamp> {
-    jiff::fmt::rfc2822::DateTimeParser::new().parse_timestamp(response.header("date")?).ok()
+    jiff::fmt::rfc2822::DateTimeParser::new()
+        .parse_timestamp(response.header("date")?)
+        .ok()
 }
 
 /// Reads the configuration that a server shows.
@@ -77,7 +103,8 @@ pub(super) fn configuration<T: DeserializeOwned>(text: &str) -> Result<T> {
     Ok(parse("its configuration", text)?)
 }
 
-/// The most brackets that are open at the same time. The parser needs a time that grows with the square of this.
+/// The most brackets that are open at the same time. The parser needs a time that grows with the
+/// square of this.
 fn depth(text: &str) -> usize {
     let (mut open, mut deepest) = (0_usize, 0);
     for byte in text.bytes() {
@@ -93,9 +120,15 @@ fn depth(text: &str) -> usize {
 
 /// The whole seconds of a time as both servers write it: `1m30s`, `500ms`.
 pub(super) fn seconds(text: &str) -> Option<u64> {
-    let whole = text.strip_suffix("ms").map_or(text, |rest| rest.trim_end_matches(char::is_numeric));
+    let whole = text
+        .strip_suffix("ms")
+        .map_or(text, |rest| rest.trim_end_matches(char::is_numeric));
     let is_below_a_second = whole.is_empty() && !text.is_empty();
-    if is_below_a_second { Some(0) } else { seconds_in_any_order(whole).filter(|seconds| *seconds <= u32::MAX.into()) }
+    if is_below_a_second {
+        Some(0)
+    } else {
+        seconds_in_any_order(whole).filter(|seconds| *seconds <= u32::MAX.into())
+    }
 }
 
 /// `HOST:PORT` of a URL; empty if it is none.

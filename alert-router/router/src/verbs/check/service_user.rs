@@ -5,7 +5,9 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result};
-use nix::unistd::{Gid, Group, Uid, User, getegid, geteuid, getgrouplist, getgroups, setegid, seteuid, setgroups};
+use nix::unistd::{
+    Gid, Group, Uid, User, getegid, geteuid, getgrouplist, getgroups, setegid, seteuid, setgroups,
+};
 
 /// The unit of the package.
 const UNIT: &str = "gjallarhorn-router.service";
@@ -23,23 +25,32 @@ pub(super) struct ServiceUser {
 }
 
 impl ServiceUser {
-    /// The user of the unit, if that reads this configuration. Otherwise the one who owns the state, unless root has only made the folder.
+    /// The user of the unit, if that reads this configuration. Otherwise the one who owns the
+    /// state, unless root has only made the folder.
     pub(super) fn find(is_default_file: bool, state_dir: &Path) -> Option<ServiceUser> {
         let owner = || {
             let journal = state_dir.join("journal.db").metadata().ok();
-            let state = journal.or_else(|| state_dir.metadata().ok().filter(|folder| folder.uid() != 0))?;
+            let state =
+                journal.or_else(|| state_dir.metadata().ok().filter(|folder| folder.uid() != 0))?;
             Some(ServiceUser::new(state.uid().into(), state.gid().into()))
         };
-        is_default_file.then(ServiceUser::of_unit).flatten().or_else(owner)
+        is_default_file
+            .then(ServiceUser::of_unit)
+            .flatten()
+            .or_else(owner)
     }
 
     fn new(uid: Uid, gid: Gid) -> ServiceUser {
         let user = User::from_uid(uid).ok().flatten().map(|user| user.name);
-        let groups =
-            user.as_ref().and_then(|name| getgrouplist(&std::ffi::CString::new(name.as_str()).ok()?, gid).ok());
+        let groups = user
+            .as_ref()
+            .and_then(|name| getgrouplist(&std::ffi::CString::new(name.as_str()).ok()?, gid).ok());
         ServiceUser {
             name: user.unwrap_or_else(|| uid.to_string()),
-            group: Group::from_gid(gid).ok().flatten().map_or_else(|| gid.to_string(), |group| group.name),
+            group: Group::from_gid(gid)
+                .ok()
+                .flatten()
+                .map_or_else(|| gid.to_string(), |group| group.name),
             uid,
             gid,
             groups: groups.unwrap_or_default(),
@@ -50,15 +61,31 @@ impl ServiceUser {
     fn of_unit() -> Option<ServiceUser> {
         let properties = "--property=User,Group,SupplementaryGroups,ProtectHome,PrivateTmp";
         // systemctl has a timeout of its own.
-        let shown = Command::new("systemctl").args(["show", properties, UNIT]).stderr(Stdio::null()).output().ok()?;
+        let shown = Command::new("systemctl")
+            .args(["show", properties, UNIT])
+            .stderr(Stdio::null())
+            .output()
+            .ok()?;
         let shown = String::from_utf8_lossy(&shown.stdout);
-        let value =
-            |key: &str| shown.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('=')).unwrap_or_default();
-        let group =
-            |name: &str| name.parse().ok().map(Gid::from_raw).or_else(|| Some(Group::from_name(name).ok()??.gid));
+        let value = |key: &str| {
+            shown
+                .lines()
+                .find_map(|line| line.strip_prefix(key)?.strip_prefix('='))
+                .unwrap_or_default()
+        };
+        let group = |name: &str| {
+            name.parse()
+                .ok()
+                .map(Gid::from_raw)
+                .or_else(|| Some(Group::from_name(name).ok()??.gid))
+        };
         let user = User::from_name(value("User")).ok()??;
         let mut service = ServiceUser::new(user.uid, group(value("Group")).unwrap_or(user.gid));
-        service.groups.extend(value("SupplementaryGroups").split_whitespace().filter_map(group));
+        service.groups.extend(
+            value("SupplementaryGroups")
+                .split_whitespace()
+                .filter_map(group),
+        );
         if matches!(value("ProtectHome"), "yes" | "tmpfs") {
             service.hidden.extend(["/home", "/root", "/run/user"]);
         }
@@ -71,7 +98,10 @@ impl ServiceUser {
     /// The folder above a file that the service cannot see.
     pub(super) fn hides(&self, file: &Path) -> Option<&'static str> {
         let real = file.canonicalize().unwrap_or_default();
-        self.hidden.iter().copied().find(|folder| file.starts_with(folder) || real.starts_with(folder))
+        self.hidden
+            .iter()
+            .copied()
+            .find(|folder| file.starts_with(folder) || real.starts_with(folder))
     }
 
     /// Runs `look` with the rights of this user. They apply to the whole process meanwhile.
@@ -84,8 +114,12 @@ impl ServiceUser {
             return Ok(look());
         }
         setgroups(&self.groups).context("only root can check as another user")?;
-        let seen = setegid(self.gid).and_then(|()| seteuid(self.uid)).map(|()| look());
-        seteuid(uid).and_then(|()| setegid(gid)).and_then(|()| setgroups(&groups))?;
+        let seen = setegid(self.gid)
+            .and_then(|()| seteuid(self.uid))
+            .map(|()| look());
+        seteuid(uid)
+            .and_then(|()| setegid(gid))
+            .and_then(|()| setgroups(&groups))?;
         Ok(seen?)
     }
 }

@@ -11,8 +11,12 @@ use serde::Deserialize;
 pub(super) const WATCHDOG: &str = "Watchdog";
 
 /// All of them. An alert with two severities is there twice.
-pub(super) static ALERTS: LazyLock<Vec<Alert>> =
-    LazyLock::new(|| files().filter_map(|(name, text)| alerts(name, text)).flatten().collect());
+pub(super) static ALERTS: LazyLock<Vec<Alert>> = LazyLock::new(|| {
+    files()
+        .filter_map(|(name, text)| alerts(name, text))
+        .flatten()
+        .collect()
+});
 
 /// One alerting rule.
 #[derive(Clone, Debug)]
@@ -46,7 +50,9 @@ struct Rule {
 
 /// The name and the text of each essential rule file.
 fn files() -> impl Iterator<Item = (&'static str, &'static str)> {
-    gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential").map(|(_, name, text)| (name, text))
+    gjallarhorn_release::rule_files()
+        .filter(|(set, ..)| *set == "essential")
+        .map(|(_, name, text)| (name, text))
 }
 
 fn alerts(file: &str, text: &str) -> Option<Vec<Alert>> {
@@ -59,9 +65,16 @@ fn alerts(file: &str, text: &str) -> Option<Vec<Alert>> {
         labels.retain(|_, value| !value.contains("{{"));
         labels.insert("alertname".into(), name.clone());
         // The Watchdog of earlier releases fires without any.
-        let is_record = |rule: &Rule| rule.alert.is_none() && rule.labels.get("alertname") == Some(&name);
+        let is_record =
+            |rule: &Rule| rule.alert.is_none() && rule.labels.get("alertname") == Some(&name);
         let has_records = name != WATCHDOG && rules.iter().any(is_record);
-        Some(Alert { name, file: path.clone(), labels, has_evidence: has_evidence(&rule.annotations), has_records })
+        Some(Alert {
+            name,
+            file: path.clone(),
+            labels,
+            has_evidence: has_evidence(&rule.annotations),
+            has_records,
+        })
     };
     Some(rules.iter().filter_map(alert).collect())
 }
@@ -69,9 +82,14 @@ fn alerts(file: &str, text: &str) -> Option<Vec<Alert>> {
 /// The labels that these alerts may get from their series: those that their texts use.
 pub(super) fn data_labels() -> BTreeSet<String> {
     let used = files().flat_map(|(_, text)| text.split("$labels.").skip(1));
-    let names =
-        used.filter_map(|rest| rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next());
-    names.chain(["job", "instance"]).map(str::to_owned).collect()
+    let names = used.filter_map(|rest| {
+        rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_')
+            .next()
+    });
+    names
+        .chain(["job", "instance"])
+        .map(str::to_owned)
+        .collect()
 }
 
 pub(super) fn has_evidence(annotations: &Labels) -> bool {
@@ -81,5 +99,7 @@ pub(super) fn has_evidence(annotations: &Labels) -> bool {
 /// Whether a rule or an alert is of any release of this project, and not only has the same name.
 pub(super) fn is_ours(name: &str, annotations: &Labels) -> bool {
     has_evidence(annotations)
-        || annotations.get("runbook_url").is_some_and(|url| url.contains(&format!("runbooks/{name}")))
+        || annotations
+            .get("runbook_url")
+            .is_some_and(|url| url.contains(&format!("runbooks/{name}")))
 }

@@ -21,25 +21,44 @@ fn every_essential_alert_is_known_with_its_severity() {
     let read = |file: std::io::Result<std::fs::DirEntry>| {
         gjallarhorn_service::bounded::read_text(&file.unwrap().path(), 1 << 20)
     };
-    let written: usize = folder.read_dir().unwrap().map(|file| read(file).unwrap().matches("- alert: ").count()).sum();
+    let written: usize = folder
+        .read_dir()
+        .unwrap()
+        .map(|file| read(file).unwrap().matches("- alert: ").count())
+        .sum();
     assert_eq!(ALERTS.len(), written);
     assert!(ALERTS.iter().any(|alert| alert.name == WATCHDOG));
-    assert!(ALERTS.iter().all(|alert| ["critical", "warning", "info"].contains(&alert.labels["severity"].as_str())));
+    assert!(
+        ALERTS
+            .iter()
+            .all(|alert| ["critical", "warning", "info"]
+                .contains(&alert.labels["severity"].as_str()))
+    );
     assert!(data_labels().contains("pool") && !data_labels().contains("team"));
 }
 
 #[test]
 fn times_and_addresses_are_read_as_the_servers_write_them() {
     let read = ["1m30s", "500ms", "1s500ms", "1w", "0s", "soon"].map(seconds);
-    assert_eq!(read, [Some(90), Some(0), Some(1), Some(604_800), Some(0), None]);
-    assert_eq!(["http://me:secret@pi:1/x", "http://pi:1?secret"].map(address), ["pi:1"; 2]);
+    assert_eq!(
+        read,
+        [Some(90), Some(0), Some(1), Some(604_800), Some(0), None]
+    );
+    assert_eq!(
+        ["http://me:secret@pi:1/x", "http://pi:1?secret"].map(address),
+        ["pi:1"; 2]
+    );
 }
 
 #[test]
 fn intervals_are_inherited_and_a_repeat_waits_for_its_group() {
-    let root =
-        route(json!({"group_interval": "1m", "routes": [{"repeat_interval": "1m"}, {"repeat_interval": "50s"}, {}]}));
-    assert_eq!(root.routes.iter().map(Route::period).collect::<Vec<_>>(), [120, 60, 14_460]);
+    let root = route(
+        json!({"group_interval": "1m", "routes": [{"repeat_interval": "1m"}, {"repeat_interval": "50s"}, {}]}),
+    );
+    assert_eq!(
+        root.routes.iter().map(Route::period).collect::<Vec<_>>(),
+        [120, 60, 14_460]
+    );
 }
 
 #[test]
@@ -48,8 +67,13 @@ fn all_three_kinds_of_matchers_count_and_an_unreadable_one_decides_nothing() {
     let fate = |mut child: Value| {
         child["receiver"] = "other".into();
         let root = route(json!({"receiver": "own", "routes": [child]}));
-        let fate = root
-            .fate(Known { labels: &labels, open: &["pool".to_owned(), "empty".to_owned()].into() }, &["own"].into());
+        let fate = root.fate(
+            Known {
+                labels: &labels,
+                open: &["pool".to_owned(), "empty".to_owned()].into(),
+            },
+            &["own"].into(),
+        );
         (!fate.arrivals.is_empty(), fate.may_miss)
     };
     assert_eq!(fate(json!({"match": {"a": "x\"y"}})), (false, true));
@@ -58,20 +82,35 @@ fn all_three_kinds_of_matchers_count_and_an_unreadable_one_decides_nothing() {
     assert_eq!(fate(json!({"matchers": ["team=\"db\""]})), (true, false));
     assert_eq!(fate(json!({"matchers": ["empty!=\"\""]})), (true, false));
     assert_eq!(fate(json!({"matchers": ["pool=\"tank\""]})), (true, true));
-    assert_eq!(fate(json!({"matchers": ["a=~\"\\\\p{Greek}\""]})), (true, true));
+    assert_eq!(
+        fate(json!({"matchers": ["a=~\"\\\\p{Greek}\""]})),
+        (true, true)
+    );
 }
 
 /// The receivers of an alert whose labels are all known.
 fn receivers<'a>(route: &'a Route, labels: &Labels) -> Vec<&'a str> {
-    let known = Known { labels, open: &BTreeSet::new() };
+    let known = Known {
+        labels,
+        open: &BTreeSet::new(),
+    };
     let mut all = Vec::new();
-    for child in route.routes.iter().filter(|child| child.conditions.iter().all(|one| one.holds(known) == Some(true))) {
+    for child in route.routes.iter().filter(|child| {
+        child
+            .conditions
+            .iter()
+            .all(|one| one.holds(known) == Some(true))
+    }) {
         all.extend(receivers(child, labels));
         if !child.goes_on {
             break;
         }
     }
-    if all.is_empty() { vec![&route.receiver] } else { all }
+    if all.is_empty() {
+        vec![&route.receiver]
+    } else {
+        all
+    }
 }
 
 fn trees() -> impl Strategy<Value = Value> {
@@ -83,8 +122,9 @@ fn trees() -> impl Strategy<Value = Value> {
             },
         )
     };
-    node(Just(Vec::new()).boxed())
-        .prop_recursive(3, 20, 4, move |below| node(prop::collection::vec(below, 0..4).boxed()))
+    node(Just(Vec::new()).boxed()).prop_recursive(3, 20, 4, move |below| {
+        node(prop::collection::vec(below, 0..4).boxed())
+    })
 }
 
 proptest! {
@@ -122,13 +162,20 @@ fn judged(change: impl Fn(&mut Value)) -> Vec<String> {
     for group in &mut groups {
         group["interval"] = 120.into();
         for rule in group["rules"].as_array_mut().unwrap() {
-            let (kind, key) = if rule["alert"].is_null() { ("recording", "record") } else { ("alerting", "alert") };
+            let (kind, key) = if rule["alert"].is_null() {
+                ("recording", "record")
+            } else {
+                ("alerting", "alert")
+            };
             (rule["type"], rule["name"]) = (kind.into(), rule[key].clone());
             change(rule);
         }
     }
     let groups: Vec<_> = serde_json::from_value(groups.into()).unwrap();
-    super::rules::judge(&groups).into_iter().map(|finding| finding.what).collect()
+    super::rules::judge(&groups)
+        .into_iter()
+        .map(|finding| finding.what)
+        .collect()
 }
 
 #[test]
@@ -139,8 +186,18 @@ fn the_shipped_rules_are_good_but_not_without_their_records_or_evidence() {
             *rule = json!({});
         }
     });
-    assert!(without_records[0].contains("are not loaded: ZfsPoolSuspended. "), "{without_records:?}");
-    let old =
-        judged(|rule| drop(rule.get_mut("annotations").map(|all| all.as_object_mut().unwrap().remove("evidence"))));
-    assert!(old.len() == 1 && old[0].contains("of an older release"), "{old:?}");
+    assert!(
+        without_records[0].contains("are not loaded: ZfsPoolSuspended. "),
+        "{without_records:?}"
+    );
+    let old = judged(|rule| {
+        drop(
+            rule.get_mut("annotations")
+                .map(|all| all.as_object_mut().unwrap().remove("evidence")),
+        )
+    });
+    assert!(
+        old.len() == 1 && old[0].contains("of an older release"),
+        "{old:?}"
+    );
 }

@@ -7,7 +7,12 @@ use crate::verbs::receiver::{TOKEN_FILE, receiver, url};
 /// The commands and the text for `alertmanager.yml`.
 #[must_use]
 pub(super) fn instructions(config: &Config) -> String {
-    let token = config.endpoint.bearer_token_files.first().map(ToString::to_string).unwrap_or_default();
+    let token = config
+        .endpoint
+        .bearer_token_files
+        .first()
+        .map(ToString::to_string)
+        .unwrap_or_default();
     let install = "sudo install -D -m 640 -g prometheus";
     let give = if is_open(config) {
         format!(
@@ -35,11 +40,14 @@ pub(super) fn instructions(config: &Config) -> String {
     )
 }
 
-/// The job with which Prometheus watches the router. Messages name the host by the label `instance`.
+/// The job with which Prometheus watches the router. Messages name the host by the label
+/// `instance`.
 fn scrape_job(config: &Config) -> String {
     let address = url(config).replace("http://", "");
-    let host =
-        nix::unistd::gethostname().ok().and_then(|name| name.into_string().ok()).unwrap_or_else(|| "router".into());
+    let host = nix::unistd::gethostname()
+        .ok()
+        .and_then(|name| name.into_string().ok())
+        .unwrap_or_else(|| "router".into());
     format!(
         "  - job_name: gjallarhorn-router\n    static_configs:\n      - targets: ['{address}']\n        labels: {{instance: '{host}'}}\n"
     )

@@ -23,7 +23,8 @@ use crate::verbs::print;
 const GROUP: &str = "gjallarhorn";
 
 /// The first line of a new configuration file.
-pub(super) const HEADER: &str = "# Written by `gjallarhorn-router setup`, which keeps what you change here.\n";
+pub(super) const HEADER: &str =
+    "# Written by `gjallarhorn-router setup`, which keeps what you change here.\n";
 
 /// Who must read a file again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -46,18 +47,31 @@ pub(super) type File = plan::File<Reader>;
 /// The configuration as it is now; the defaults if there is no such file.
 pub(super) fn config(path: &Path) -> Result<Config> {
     let path = path.exists().then(|| path.to_owned());
-    Source { path, ..Source::default() }.read().map_err(|error| anyhow!("{error}"))
+    Source {
+        path,
+        ..Source::default()
+    }
+    .read()
+    .map_err(|error| anyhow!("{error}"))
 }
 
 /// The configuration with a new text, or deleted.
 pub(super) fn config_file(path: &Path, text: Option<String>) -> Result<File> {
-    let file = File::new(path, Kind::Shared, Reader::Router, "the router's configuration", text)?;
+    let file = File::new(
+        path,
+        Kind::Shared,
+        Reader::Router,
+        "the router's configuration",
+        text,
+    )?;
     Ok(file.with_rights(disk::rights(path).unwrap_or(disk::private(group()?))))
 }
 
 /// The group of the service, or that of root if there is none.
 fn group() -> Result<u32> {
-    Ok(Group::from_name(GROUP).context("look up the group of the service")?.map_or(0, |group| group.gid.as_raw()))
+    Ok(Group::from_name(GROUP)
+        .context("look up the group of the service")?
+        .map_or(0, |group| group.gid.as_raw()))
 }
 
 /// A new token for Alertmanager.
@@ -66,7 +80,10 @@ fn group() -> Result<u32> {
 /// The system has no random numbers.
 pub(super) fn new_token() -> Result<Secret> {
     let mut bytes = [0; 24];
-    SystemRandom::new().fill(&mut bytes).ok().context("no random numbers for the token")?;
+    SystemRandom::new()
+        .fill(&mut bytes)
+        .ok()
+        .context("no random numbers for the token")?;
     Ok(Secret::new(BASE64_STANDARD.encode(bytes)))
 }
 
@@ -74,22 +91,38 @@ pub(super) fn new_token() -> Result<Secret> {
 ///
 /// # Errors
 /// `new` has no target, or a mistake.
-pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<File>, Edited)> {
+pub(super) fn changes(
+    path: &Path,
+    old: &Config,
+    new: &Config,
+    setup: &Setup,
+) -> Result<(Vec<File>, Edited)> {
     if new.remote_targets().next().is_none() {
-        bail!("nothing was changed: no target for alerts was named. Discord, mail, ntfy, Slack or Telegram is needed");
+        bail!(
+            "nothing was changed: no target for alerts was named. Discord, mail, ntfy, Slack or Telegram is needed"
+        );
     }
     if let Some(complaint) = config::check(new, false).first() {
         bail!("{complaint}");
     }
-    let secret =
-        |path: &Path, about, secret: &Secret| File::secret(path, Reader::Router, about, secret.reveal(), group()?);
+    let secret = |path: &Path, about, secret: &Secret| {
+        File::secret(path, Reader::Router, about, secret.reveal(), group()?)
+    };
     // The last answer counts.
-    let given = setup.secrets.iter().rev().map(|(path, given)| secret(path, "the secret that you gave", given));
+    let given = setup
+        .secrets
+        .iter()
+        .rev()
+        .map(|(path, given)| secret(path, "the secret that you gave", given));
     let mut files = given.collect::<Result<Vec<_>>>()?;
     for file in &new.endpoint.bearer_token_files {
         let token = PathBuf::from(file.to_string());
         if !old.endpoint.bearer_token_files.contains(file) && !token.exists() {
-            files.push(secret(&token, "the token with which alerts are sent to the router", &new_token()?)?);
+            files.push(secret(
+                &token,
+                "the token with which alerts are sent to the router",
+                &new_token()?,
+            )?);
         }
     }
     let mut edited = edit(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
@@ -106,9 +139,18 @@ pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) ->
 /// There is something.
 pub(super) fn left_to_person(path: &Path, edited: &Edited) -> Result<()> {
     for Left { line, wanted } in &edited.left {
-        let place = line.map_or_else(|| path.display().to_string(), |line| format!("{}:{line}", path.display()));
-        let text = if wanted.is_empty() { "This section is no longer needed, delete it.\n" } else { wanted };
-        print(&format!("\n{place} was edited by hand, so `setup` leaves it alone. It should contain:\n\n{text}"));
+        let place = line.map_or_else(
+            || path.display().to_string(),
+            |line| format!("{}:{line}", path.display()),
+        );
+        let text = if wanted.is_empty() {
+            "This section is no longer needed, delete it.\n"
+        } else {
+            wanted
+        };
+        print(&format!(
+            "\n{place} was edited by hand, so `setup` leaves it alone. It should contain:\n\n{text}"
+        ));
     }
     if !edited.left.is_empty() {
         bail!("edit {}, then run `setup` again", path.display());

@@ -37,11 +37,19 @@ pub(super) fn ask_until_set(config: &mut Config, setup: &mut Setup) -> Result<()
 fn take(config: &mut Config, setup: &mut Setup, answer: Secret) -> Result<()> {
     let text = answer.reveal().trim_matches(['"', '\'']);
     let place = text.split_once("://").map(|(_, place)| place);
-    let is_telegram = text.split_once(':').is_some_and(|(bot, _)| bot.trim_start_matches("bot").parse::<u64>().is_ok());
+    let is_telegram = text
+        .split_once(':')
+        .is_some_and(|(bot, _)| bot.trim_start_matches("bot").parse::<u64>().is_ok());
     // Slack and Telegram ask for the channel.
-    let mut own = Setup { asks: true, typed: Some(Secret::new(text)), ..setup.clone() };
+    let mut own = Setup {
+        asks: true,
+        typed: Some(Secret::new(text)),
+        ..setup.clone()
+    };
     match place.map(|place| (place.split('/').next().unwrap_or_default(), place)) {
-        Some((host, _)) if host.contains("slack") => config.slack.set_up(&Default::default(), &mut own),
+        Some((host, _)) if host.contains("slack") => {
+            config.slack.set_up(&Default::default(), &mut own)
+        }
         Some((host, place)) if host.contains("discord") || place.contains("/webhooks/") => {
             config.discord.set_up(&Default::default(), &mut own)
         }
@@ -49,7 +57,9 @@ fn take(config: &mut Config, setup: &mut Setup, answer: Secret) -> Result<()> {
         None if text.starts_with("xox") => config.slack.set_up(&Default::default(), &mut own),
         None if is_telegram => config.telegram.set_up(&Default::default(), &mut own),
         None if text.contains('@') => mail(config, &mut own, text),
-        None => bail!("This is not a URL that begins with https://, a bot token or a mail address."),
+        None => {
+            bail!("This is not a URL that begins with https://, a bot token or a mail address.")
+        }
     }?;
     setup.secrets = own.secrets;
     Ok(())
@@ -57,12 +67,23 @@ fn take(config: &mut Config, setup: &mut Setup, answer: Secret) -> Result<()> {
 
 /// Mail from an address to itself.
 fn mail(config: &mut Config, setup: &mut Setup, address: &str) -> Result<()> {
-    let domain = address.rsplit('@').next().unwrap_or_default().to_lowercase();
+    let domain = address
+        .rsplit('@')
+        .next()
+        .unwrap_or_default()
+        .to_lowercase();
     let server = match domain.as_str() {
         "gmail.com" | "googlemail.com" => GMAIL.to_owned(),
-        _ => ask(&format!("Mail server of {address}"), &format!("smtp.{domain}"))?,
+        _ => ask(
+            &format!("Mail server of {address}"),
+            &format!("smtp.{domain}"),
+        )?,
     };
-    let kind = if server == GMAIL { "App password (myaccount.google.com/apppasswords)" } else { "Password" };
+    let kind = if server == GMAIL {
+        "App password (myaccount.google.com/apppasswords)"
+    } else {
+        "Password"
+    };
     setup.typed = ask_secret(&format!("{kind} of {address}"), "none")?;
     let mut flags = crate::config::TargetFlags::default().mail;
     flags.mail_username = setup.typed.is_some().then(|| address.to_owned());

@@ -1,9 +1,12 @@
-//! `setup`: asks for targets, checks them, writes configuration and secrets, restarts the service and rings the phone.
+//! `setup`: asks for targets, checks them, writes configuration and secrets, restarts the service
+//! and rings the phone.
 //!
-//! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] plans its files, [`service`] restarts the
-//! router, and [`alertmanager`] says what Alertmanager needs. Nothing is written before all questions are answered.
+//! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] plans its
+//! files, [`service`] restarts the router, and [`alertmanager`] says what Alertmanager needs.
+//! Nothing is written before all questions are answered.
 //!
-//! With the names of hosts, [`host`] sets up Prometheus, Alertmanager and Grafana on this machine too.
+//! With the names of hosts, [`host`] sets up Prometheus, Alertmanager and Grafana on this machine
+//! too.
 
 mod alertmanager;
 mod files;
@@ -48,8 +51,14 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         print("This writes files that only root may write. Run: sudo gjallarhorn-router setup\n");
         return FAILED.into();
     }
-    let path = options.config.clone().unwrap_or_else(|| DEFAULT_FILE.into());
-    let source = Source { path: Some(path.clone()).filter(|path| path.exists()), ..Source::default() };
+    let path = options
+        .config
+        .clone()
+        .unwrap_or_else(|| DEFAULT_FILE.into());
+    let source = Source {
+        path: Some(path.clone()).filter(|path| path.exists()),
+        ..Source::default()
+    };
     let old = match source.read() {
         Ok(config) => config,
         Err(error) => {
@@ -87,9 +96,21 @@ impl SetupOptions {
 
 /// On a monitoring host: first adds what Prometheus and Alertmanager lack, then asks for targets.
 fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
-    let servers_only = SetupOptions { yes: flags.yes, dry_run: flags.dry_run, ..SetupOptions::default() };
+    let servers_only = SetupOptions {
+        yes: flags.yes,
+        dry_run: flags.dry_run,
+        ..SetupOptions::default()
+    };
     // A target must be replaceable while the servers are out of order.
-    if let Err(error) = host::set_up(path, old, &Options { listen: Vec::new(), ..options.clone() }, &servers_only) {
+    if let Err(error) = host::set_up(
+        path,
+        old,
+        &Options {
+            listen: Vec::new(),
+            ..options.clone()
+        },
+        &servers_only,
+    ) {
         print(&format!("warning: {error:#}\n"));
     }
     set_up(path, &files::config(path)?, options, flags)
@@ -97,8 +118,16 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) =
-        (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder, typed: None, adds_reactions: false });
+    let (mut new, mut setup) = (
+        old.clone(),
+        Setup {
+            asks: !flags.yes,
+            secrets: Vec::new(),
+            folder,
+            typed: None,
+            adds_reactions: false,
+        },
+    );
     questions::ask_all(&mut new, &mut setup, options, flags)?;
     setup.adds_reactions = setup.asks && reactions::ask(path, &new)?;
     let (changes, edited) = files::changes(path, old, &new, &setup)?;
@@ -125,14 +154,24 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
     let rest = Some(reactions::remove(&edited.text)).filter(|rest| rest != HEADER && path.exists());
     let mut changes = vec![files::config_file(path, rest)?];
     let in_use = kept.secret_files();
-    let is_own =
-        |file: &&&SecretFile| Path::new(&file.to_string()).parent() == path.parent() && !in_use.contains(*file);
+    let is_own = |file: &&&SecretFile| {
+        Path::new(&file.to_string()).parent() == path.parent() && !in_use.contains(*file)
+    };
     for file in old.secret_files().iter().filter(is_own) {
-        changes.push(File::new(file.to_string().as_ref(), Kind::Secret, Reader::Router, "", None)?);
+        changes.push(File::new(
+            file.to_string().as_ref(),
+            Kind::Secret,
+            Reader::Router,
+            "",
+            None,
+        )?);
     }
     let changes = plan::needed(changes);
     if changes.is_empty() {
-        print(&format!("Nothing to remove: {} has no section as `setup` writes it.\n", path.display()));
+        print(&format!(
+            "Nothing to remove: {} has no section as `setup` writes it.\n",
+            path.display()
+        ));
         return Ok(());
     }
     if carry_out(path, &changes, flags)? {
@@ -147,12 +186,21 @@ fn carry_out(path: &Path, changes: &[File], flags: &SetupOptions) -> Result<bool
         print("Nothing has to be changed.\n");
         return Ok(true);
     }
-    let has_service = path == DEFAULT_FILE && system::systemctl(&["is-enabled", service::UNIT]).is_ok();
-    print(&if flags.dry_run { changes.iter().map(show::whole).collect() } else { show::changes(changes, false) });
+    let has_service =
+        path == DEFAULT_FILE && system::systemctl(&["is-enabled", service::UNIT]).is_ok();
+    print(&if flags.dry_run {
+        changes.iter().map(show::whole).collect()
+    } else {
+        show::changes(changes, false)
+    });
     if flags.dry_run && has_service {
         print(&format!("--- systemctl restart {}\n", service::UNIT));
     }
-    let question = if has_service { "Change them and restart the service?" } else { "Change them?" };
+    let question = if has_service {
+        "Change them and restart the service?"
+    } else {
+        "Change them?"
+    };
     if !show::is_agreed(flags.dry_run, flags.yes, || ask_yes(question, true))? {
         return Ok(flags.dry_run);
     }
@@ -160,15 +208,23 @@ fn carry_out(path: &Path, changes: &[File], flags: &SetupOptions) -> Result<bool
     if has_service {
         service::restart(&files::config(path)?)?;
     } else {
-        print(&format!("No service that reads {} is enabled here, so restart the router yourself.\n", path.display()));
+        print(&format!(
+            "No service that reads {} is enabled here, so restart the router yourself.\n",
+            path.display()
+        ));
     }
     Ok(true)
 }
 
 /// Sends one message of each severity and asks whether the phone rang.
 fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
-    let options = Options { config: Some(path.to_owned()), ..Options::default() };
-    let config = serve::source(&options).read().map_err(|error| anyhow::anyhow!("{error}"))?;
+    let options = Options {
+        config: Some(path.to_owned()),
+        ..Options::default()
+    };
+    let config = serve::source(&options)
+        .read()
+        .map_err(|error| anyhow::anyhow!("{error}"))?;
     print(
         "\nThree test messages are on their way: info, warning, critical. The last one must ring on a locked phone.\n",
     );

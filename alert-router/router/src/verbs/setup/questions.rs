@@ -35,15 +35,30 @@ URL for these requests";
 ///
 /// # Errors
 /// What a flag says cannot be used, or standard input has ended.
-pub(super) fn ask_all(config: &mut Config, setup: &mut Setup, options: &Options, flags: &SetupOptions) -> Result<()> {
+pub(super) fn ask_all(
+    config: &mut Config,
+    setup: &mut Setup,
+    options: &Options,
+    flags: &SetupOptions,
+) -> Result<()> {
     if setup.asks {
-        print("Enter takes the answer in brackets. Nothing is changed before the last question.\n\n");
+        print(
+            "Enter takes the answer in brackets. Nothing is changed before the last question.\n\n",
+        );
     }
     config.set_up_targets(&flags.target_flags(), setup)?;
     partner::set(config, setup, flags)?;
     // A witness gets no alerts.
     let asks = setup.asks && !partner::is_witness(config);
-    listen(config, &Setup { asks, ..setup.clone() }, options, flags)?;
+    listen(
+        config,
+        &Setup {
+            asks,
+            ..setup.clone()
+        },
+        options,
+        flags,
+    )?;
     servers::find_all(config, asks)?;
     if is_reachable(config) {
         config.login.get_or_insert(true);
@@ -52,9 +67,18 @@ pub(super) fn ask_all(config: &mut Config, setup: &mut Setup, options: &Options,
 }
 
 /// Takes the heartbeat of the flag, or asks for one.
-pub(super) fn ask_heartbeat(config: &mut Config, setup: &mut Setup, flags: &SetupOptions) -> Result<()> {
-    let (flag, is_set) = (flags.heartbeat_url_file.as_deref(), config.heartbeat.is_some());
-    setup.secret(flag, HEARTBEAT, is_set, |setup, url| set_heartbeat(config, setup, url))
+pub(super) fn ask_heartbeat(
+    config: &mut Config,
+    setup: &mut Setup,
+    flags: &SetupOptions,
+) -> Result<()> {
+    let (flag, is_set) = (
+        flags.heartbeat_url_file.as_deref(),
+        config.heartbeat.is_some(),
+    );
+    setup.secret(flag, HEARTBEAT, is_set, |setup, url| {
+        set_heartbeat(config, setup, url)
+    })
 }
 
 /// Sets the URL of the heartbeat, and sends one.
@@ -62,13 +86,18 @@ pub(super) fn ask_heartbeat(config: &mut Config, setup: &mut Setup, flags: &Setu
 /// # Errors
 /// The service does not answer with success.
 fn set_heartbeat(config: &mut Config, setup: &mut Setup, url: &Given) -> Result<()> {
-    let sent = runtime::block_on(async { anyhow::Ok(heartbeat::send(&heartbeat::client()?, &url.secret).await) })?;
+    let sent = runtime::block_on(async {
+        anyhow::Ok(heartbeat::send(&heartbeat::client()?, &url.secret).await)
+    })?;
     if let Err(reason) = sent {
         bail!("heartbeat: {reason}");
     }
     print("heartbeat: the service answers\n");
     let old = config.heartbeat.clone();
-    let file = old.as_ref().map_or_else(|| setup.new_file("heartbeat-url"), |old| old.url_file.clone());
+    let file = old.as_ref().map_or_else(
+        || setup.new_file("heartbeat-url"),
+        |old| old.url_file.clone(),
+    );
     let url_file = setup.store(file, "heartbeat-url", url);
     config.heartbeat = Some(match old {
         Some(old) => Heartbeat { url_file, ..old },
@@ -78,21 +107,37 @@ fn set_heartbeat(config: &mut Config, setup: &mut Setup, url: &Given) -> Result<
 }
 
 /// Where the router listens. It always gets a token, so that other machines may reach it.
-pub(super) fn listen(config: &mut Config, setup: &Setup, options: &Options, flags: &SetupOptions) -> Result<()> {
+pub(super) fn listen(
+    config: &mut Config,
+    setup: &Setup,
+    options: &Options,
+    flags: &SetupOptions,
+) -> Result<()> {
     let is_open = is_open(config);
     if !options.listen.is_empty() {
         config.listen.clone_from(&options.listen);
     } else if setup.asks && ask_yes(OPEN, is_open)? != is_open {
-        config.listen = if is_open { Config::default().listen } else { vec![":19193".to_owned()] };
+        config.listen = if is_open {
+            Config::default().listen
+        } else {
+            vec![":19193".to_owned()]
+        };
     }
     if let Some(url) = &flags.external_url {
-        config.external_url = Some(if url.contains("://") { url.clone() } else { format!("http://{url}") });
+        config.external_url = Some(if url.contains("://") {
+            url.clone()
+        } else {
+            format!("http://{url}")
+        });
     }
     if let Some(folder) = &options.state_dir {
         config.state_dir.clone_from(folder);
     }
     if config.endpoint.bearer_token_files.is_empty() {
-        config.endpoint.bearer_token_files.push(setup.new_file("token"));
+        config
+            .endpoint
+            .bearer_token_files
+            .push(setup.new_file("token"));
     }
     Ok(())
 }

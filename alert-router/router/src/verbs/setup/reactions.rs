@@ -1,4 +1,5 @@
-//! The question whether reactions in Discord may mute alerts, and the line that a yes adds to the configuration.
+//! The question whether reactions in Discord may mute alerts, and the line that a yes adds to the
+//! configuration.
 
 use std::io::{IsTerminal as _, stdin};
 use std::path::Path;
@@ -18,7 +19,10 @@ Everybody who can react in the channel can then mute alerts. Turn reactions on?"
 /// Asks, unless the file has the key. Answers from a pipe were written without this question.
 pub(super) fn ask(path: &Path, config: &Config) -> Result<bool> {
     let text = disk::read(path)?.unwrap_or_default();
-    let is_on = !config.discord.is_empty() && stdin().is_terminal() && add(&text).is_ok() && ask_yes(QUESTION, false)?;
+    let is_on = !config.discord.is_empty()
+        && stdin().is_terminal()
+        && add(&text).is_ok()
+        && ask_yes(QUESTION, false)?;
     if is_on {
         print("After the setup, try them with: sudo gjallarhorn-router send-test\n");
     }
@@ -33,5 +37,7 @@ pub(super) fn add(text: &str) -> Result<String> {
 
 /// The text without the line.
 pub(super) fn remove(text: &str) -> String {
-    text.split_inclusive('\n').filter(|line| line.trim_end() != LINE.trim_end()).collect()
+    text.split_inclusive('\n')
+        .filter(|line| line.trim_end() != LINE.trim_end())
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! The URLs of Prometheus, of Alertmanager and of the router itself. The links in messages and the page for the wall need them.
+//! The URLs of Prometheus, of Alertmanager and of the router itself. The links in messages and the
+//! page for the wall need them.
 
 use anyhow::{Result, bail};
 use gjallarhorn_client::Settings;
@@ -19,10 +20,19 @@ struct Server {
     path: &'static str,
 }
 
-const PROMETHEUS: Server = Server { name: "Prometheus", port: 9090, path: "/api/v1/status/buildinfo" };
-const ALERTMANAGER: Server = Server { name: "Alertmanager", port: 9093, path: "/api/v2/status" };
+const PROMETHEUS: Server = Server {
+    name: "Prometheus",
+    port: 9090,
+    path: "/api/v1/status/buildinfo",
+};
+const ALERTMANAGER: Server = Server {
+    name: "Alertmanager",
+    port: 9093,
+    path: "/api/v2/status",
+};
 
-/// Finds what the configuration does not name: servers on this machine by themselves, others by asking.
+/// Finds what the configuration does not name: servers on this machine by themselves, others by
+/// asking.
 ///
 /// # Errors
 /// Standard input has ended.
@@ -36,8 +46,11 @@ pub(super) fn find_all(config: &mut Config, ask: bool) -> Result<()> {
     // A phone cannot reach a router that listens on its own machine only.
     if config.external_url.is_none() && is_open(config) {
         let usual = url(config);
-        config.external_url =
-            if ask { optional("URL at which your phone reaches this router", &usual)? } else { Some(usual) };
+        config.external_url = if ask {
+            optional("URL at which your phone reaches this router", &usual)?
+        } else {
+            Some(usual)
+        };
     }
     Ok(())
 }
@@ -69,10 +82,19 @@ fn optional(question: &str, usual: &str) -> Result<Option<String>> {
 impl Server {
     /// Whether the server is at this URL.
     fn answers_at(&self, url: &str) -> Result<()> {
-        let server = Api::new(url, &Access::default(), &Credentials::default(), Settings::default())?;
+        let server = Api::new(
+            url,
+            &Access::default(),
+            &Credentials::default(),
+            Settings::default(),
+        )?;
         let response = runtime::block_on(async { anyhow::Ok(server.get(self.path).await) })??;
         if response.status != 200 {
-            bail!("{} does not answer at {url}: status {}", self.name, response.status);
+            bail!(
+                "{} does not answer at {url}: status {}",
+                self.name,
+                response.status
+            );
         }
         Ok(())
     }

@@ -20,10 +20,20 @@ pub(super) fn restart(config: &Config) -> Result<()> {
     system::restart(UNIT)?;
     let (client, url) = local::connect(None, config)?;
     let url = format!("{url}/-/ready");
-    let ask = || runtime::block_on(async { anyhow::Ok(client.send(Request::new(Method::GET, &url)?).await?) });
+    let ask = || {
+        runtime::block_on(async {
+            anyhow::Ok(client.send(Request::new(Method::GET, &url)?).await?)
+        })
+    };
     // 401: it runs, and has users.
-    system::until(START, || ask().ok().filter(|response| matches!(response.status, 200 | 401)))
-        .with_context(|| format!("{UNIT} runs, but {url} does not answer; its log: journalctl -u {UNIT} -n 20"))?;
+    system::until(START, || {
+        ask()
+            .ok()
+            .filter(|response| matches!(response.status, 200 | 401))
+    })
+    .with_context(|| {
+        format!("{UNIT} runs, but {url} does not answer; its log: journalctl -u {UNIT} -n 20")
+    })?;
     print(&format!("{UNIT} was restarted and answers\n"));
     Ok(())
 }

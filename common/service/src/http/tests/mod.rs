@@ -19,7 +19,11 @@ use super::*;
 /// Only reached when something hangs.
 const TIMEOUT: Duration = Duration::from_secs(300);
 
-const ABOUT: About = About { name: "test", version: "1.2.3", about: "Serves <tests>." };
+const ABOUT: About = About {
+    name: "test",
+    version: "1.2.3",
+    about: "Serves <tests>.",
+};
 
 /// A site with one route that counts how often its handler was reached.
 fn site(reached: &Arc<AtomicUsize>) -> Site {
@@ -35,7 +39,12 @@ fn site(reached: &Arc<AtomicUsize>) -> Site {
     Site::new(ABOUT)
         .metrics(page(|| "a 1\n".repeat(4000)))
         .link("/in", "Where it goes in")
-        .route(post.and_below().body_limit(1000).body_deadline(Duration::from_secs(2)).guard(guard))
+        .route(
+            post.and_below()
+                .body_limit(1000)
+                .body_deadline(Duration::from_secs(2))
+                .guard(guard),
+        )
 }
 
 struct Running {
@@ -55,11 +64,17 @@ fn start(limits: Limits) -> Running {
     let server = tokio::spawn(async move {
         let _ = server.run(async { drop(ended.await) }).await;
     });
-    Running { address, reached, end, server }
+    Running {
+        address,
+        reached,
+        end,
+        server,
+    }
 }
 
 impl Running {
-    /// Sends `text` on a new connection and returns everything that the server sends until it closes the connection.
+    /// Sends `text` on a new connection and returns everything that the server sends until it
+    /// closes the connection.
     async fn exchange(&self, text: &str) -> String {
         let mut stream = TcpStream::connect(self.address).await.unwrap();
         stream.write_all(text.as_bytes()).await.unwrap();
@@ -74,7 +89,9 @@ impl Running {
 async fn to_end(stream: &mut (impl tokio::io::AsyncRead + Unpin)) -> String {
     let mut bytes = Vec::new();
     let read = stream.read_to_end(&mut bytes);
-    let _ = tokio::time::timeout(TIMEOUT, read).await.expect("the server must close");
+    let _ = tokio::time::timeout(TIMEOUT, read)
+        .await
+        .expect("the server must close");
     String::from_utf8_lossy(&bytes).into_owned()
 }
 

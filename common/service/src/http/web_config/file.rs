@@ -105,9 +105,15 @@ impl Files {
     pub(super) fn read(path: &Path) -> Result<Files, Failure> {
         let config = bounded::read_text(path, LIMIT_BYTES)?;
         // The names of files are relative to the folder of this one, as with Prometheus.
-        let read = |name: &Path| bounded::read(&path.parent().unwrap_or(path).join(name), LIMIT_BYTES);
+        let read =
+            |name: &Path| bounded::read(&path.parent().unwrap_or(path).join(name), LIMIT_BYTES);
         let Some(tls) = parse(path, &config)?.tls_server_config else {
-            return Ok(Files { config, certificate: Vec::new(), key: Vec::new(), authorities: None });
+            return Ok(Files {
+                config,
+                certificate: Vec::new(),
+                key: Vec::new(),
+                authorities: None,
+            });
         };
         for (key, name) in [("cert_file", &tls.cert_file), ("key_file", &tls.key_file)] {
             if name.as_os_str().is_empty() {
@@ -133,7 +139,8 @@ impl Files {
         Ok(Access {
             tls: tls.map_err(|message| wrong(path, &message))?,
             users: Users::new(file.basic_auth_users).map_err(|message| wrong(path, &message))?,
-            headers: headers(file.http_server_config.headers).map_err(|message| wrong(path, &message))?,
+            headers: headers(file.http_server_config.headers)
+                .map_err(|message| wrong(path, &message))?,
         })
     }
 
@@ -141,11 +148,18 @@ impl Files {
         let mut provider = rustls::crypto::ring::default_provider();
         if !file.cipher_suites.is_empty() {
             // TLS 1.3 always has all its suites, as in Go.
-            let is_chosen = |suite: String| suite.starts_with("TLS13_") || file.cipher_suites.contains(&suite);
-            provider.cipher_suites.retain(|suite| is_chosen(format!("{:?}", suite.suite())));
+            let is_chosen =
+                |suite: String| suite.starts_with("TLS13_") || file.cipher_suites.contains(&suite);
+            provider
+                .cipher_suites
+                .retain(|suite| is_chosen(format!("{:?}", suite.suite())));
         }
         if !file.curve_preferences.is_empty() {
-            provider.kx_groups.retain(|group| file.curve_preferences.iter().any(|curve| curve.group() == group.name()));
+            provider.kx_groups.retain(|group| {
+                file.curve_preferences
+                    .iter()
+                    .any(|curve| curve.group() == group.name())
+            });
         }
         let provider = Arc::new(provider);
         let clients = self.clients(file, &provider)?;
@@ -154,14 +168,16 @@ impl Files {
             .map_err(|error| format!("no TLS version is left: {error}"))?
             .with_client_cert_verifier(clients);
         let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(&self.certificate).collect();
-        let chain =
-            chain.ok().filter(|chain| !chain.is_empty()).ok_or("`cert_file` has no certificate in PEM format")?;
+        let chain = chain
+            .ok()
+            .filter(|chain| !chain.is_empty())
+            .ok_or("`cert_file` has no certificate in PEM format")?;
         // The parser's own message is not repeated, because it may quote the key.
-        let key =
-            PrivateKeyDer::from_pem_slice(&self.key).map_err(|_| "`key_file` has no private key in PEM format")?;
-        let mut config = config
-            .with_single_cert(chain, key)
-            .map_err(|error| format!("`cert_file` and `key_file` cannot be used together: {error}"))?;
+        let key = PrivateKeyDer::from_pem_slice(&self.key)
+            .map_err(|_| "`key_file` has no private key in PEM format")?;
+        let mut config = config.with_single_cert(chain, key).map_err(|error| {
+            format!("`cert_file` and `key_file` cannot be used together: {error}")
+        })?;
         config.ignore_client_order = file.prefer_server_cipher_suites.unwrap_or(false);
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(Arc::new(config))
@@ -184,39 +200,59 @@ impl Files {
         };
         let mut roots = RootCertStore::empty();
         for certificate in CertificateDer::pem_slice_iter(authorities) {
-            let added = certificate.map_err(|error| error.to_string()).map(|certificate| roots.add(certificate));
+            let added = certificate
+                .map_err(|error| error.to_string())
+                .map(|certificate| roots.add(certificate));
             added
                 .and_then(|added| added.map_err(|error| error.to_string()))
                 .map_err(|why| format!("`client_ca_file`: {why}"))?;
         }
-        let verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(provider));
+        let verifier =
+            WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(provider));
         let verifier = match file.client_auth_type {
             ClientAuth::VerifyClientCertIfGiven => verifier.allow_unauthenticated(),
             _ => verifier,
         };
-        verifier.build().map_err(|error| format!("`client_ca_file`: {error}"))
+        verifier
+            .build()
+            .map_err(|error| format!("`client_ca_file`: {error}"))
     }
 }
 
 fn parse(path: &Path, text: &str) -> Result<WebConfigFile, Failure> {
-    config::parse(&path.display().to_string(), text)
-        .map_err(|error| Failure::new(FailureKind::Malformed, "read", "the web configuration").because(error))
+    config::parse(&path.display().to_string(), text).map_err(|error| {
+        Failure::new(FailureKind::Malformed, "read", "the web configuration").because(error)
+    })
 }
 
 fn wrong(path: &Path, message: &str) -> Failure {
-    Failure::new(FailureKind::Malformed, "use", path.display().to_string()).because(message.to_owned())
+    Failure::new(FailureKind::Malformed, "use", path.display().to_string())
+        .because(message.to_owned())
 }
 
 fn versions(file: &TlsServer) -> Vec<&'static SupportedProtocolVersion> {
-    let (least, most) = (file.min_version.unwrap_or(Version::Tls12), file.max_version.unwrap_or(Version::Tls13));
-    let known = [(Version::Tls12, &rustls::version::TLS12), (Version::Tls13, &rustls::version::TLS13)];
-    known.into_iter().filter(|(version, _)| (least..=most).contains(version)).map(|(_, version)| version).collect()
+    let (least, most) = (
+        file.min_version.unwrap_or(Version::Tls12),
+        file.max_version.unwrap_or(Version::Tls13),
+    );
+    let known = [
+        (Version::Tls12, &rustls::version::TLS12),
+        (Version::Tls13, &rustls::version::TLS13),
+    ];
+    known
+        .into_iter()
+        .filter(|(version, _)| (least..=most).contains(version))
+        .map(|(_, version)| version)
+        .collect()
 }
 
 fn headers(headers: BTreeMap<String, String>) -> Result<HeaderMap, String> {
     let header = |(name, value): (String, String)| {
         let invalid = || format!("`{name}` in `headers` is not a valid header");
-        Ok((HeaderName::try_from(&name).map_err(|_| invalid())?, HeaderValue::try_from(value).map_err(|_| invalid())?))
+        Ok((
+            HeaderName::try_from(&name).map_err(|_| invalid())?,
+            HeaderValue::try_from(value).map_err(|_| invalid())?,
+        ))
     };
     headers.into_iter().map(header).collect()
 }

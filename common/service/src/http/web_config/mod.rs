@@ -1,11 +1,13 @@
 //! TLS, users and response headers from the file of `--web.config.file`.
 //!
 //! The format is the one that Prometheus and its exporters share
-//! (<https://prometheus.io/docs/prometheus/latest/configuration/https/>). What this server does not have is refused as an unknown
-//! key or value: `client_allowed_sans`, rate limits, and client certificates that nobody verifies.
+//! (<https://prometheus.io/docs/prometheus/latest/configuration/https/>). What this server does not
+//! have is refused as an unknown key or value: `client_allowed_sans`, rate limits, and client
+//! certificates that nobody verifies.
 //!
-//! All files are read again every few seconds on a thread. A new content is used for new connections and requests. If it is
-//! invalid, the old one stays in use, so that a certificate can be replaced while the program runs.
+//! All files are read again every few seconds on a thread. A new content is used for new
+//! connections and requests. If it is invalid, the old one stays in use, so that a certificate can
+//! be replaced while the program runs.
 
 mod file;
 mod users;
@@ -64,7 +66,9 @@ impl WebConfig {
     /// # Errors
     /// As [`WebConfig::open`].
     pub fn find(named: Option<&Path>) -> Result<Option<WebConfig>, Failure> {
-        config_file(named, Path::new(DEFAULT_FILE)).map(|path| WebConfig::open(&path)).transpose()
+        config_file(named, Path::new(DEFAULT_FILE))
+            .map(|path| WebConfig::open(&path))
+            .transpose()
     }
 
     /// The certificate of this server (PEM), if it uses TLS.
@@ -86,7 +90,11 @@ impl WebConfig {
     pub fn open(path: &Path) -> Result<WebConfig, Failure> {
         let files = Files::read(path)?;
         let access = watch::Sender::new(Arc::new(files.parse(path)?));
-        Ok(WebConfig { path: path.to_owned(), files, access })
+        Ok(WebConfig {
+            path: path.to_owned(),
+            files,
+            access,
+        })
     }
 
     /// Starts the thread that reads the files again.
@@ -94,12 +102,23 @@ impl WebConfig {
     /// # Errors
     /// The thread cannot be started.
     pub(super) fn follow(self) -> Result<Protection, Failure> {
-        let WebConfig { path, mut files, access } = self;
-        let protection = Protection { access: access.subscribe() };
+        let WebConfig {
+            path,
+            mut files,
+            access,
+        } = self;
+        let protection = Protection {
+            access: access.subscribe(),
+        };
         let mut failed = String::new();
         let read = move |_| {
-            let outcome = read_again(&path, &mut files).map(|changed| changed.map(|new| access.send_replace(new)));
-            let failure = outcome.as_ref().err().map(|failure| chain(failure)).unwrap_or_default();
+            let outcome = read_again(&path, &mut files)
+                .map(|changed| changed.map(|new| access.send_replace(new)));
+            let failure = outcome
+                .as_ref()
+                .err()
+                .map(|failure| chain(failure))
+                .unwrap_or_default();
             match outcome {
                 Ok(Some(_)) => tracing::info!(file = %path.display(), "web configuration reloaded"),
                 Err(_) if failure != failed => {
@@ -109,8 +128,9 @@ impl WebConfig {
             }
             failed = failure;
         };
-        let worker = Worker::start("web config", read)
-            .map_err(|error| Failure::new(FailureKind::Refused, "start", "a thread").because(error))?;
+        let worker = Worker::start("web config", read).map_err(|error| {
+            Failure::new(FailureKind::Refused, "start", "a thread").because(error)
+        })?;
         tokio::spawn(async move {
             loop {
                 tokio::time::sleep(INTERVAL).await;
@@ -149,13 +169,17 @@ impl Protection {
         self.access().tls.clone().unwrap()
     }
 
-    /// The connection after its TLS handshake, or as it is if the file has no certificate. Must be called with a deadline.
+    /// The connection after its TLS handshake, or as it is if the file has no certificate. Must be
+    /// called with a deadline.
     pub(super) async fn accept(&self, mut stream: TcpStream) -> io::Result<Box<dyn Stream>> {
-        let Some(tls) = self.access().tls.clone() else { return Ok(Box::new(stream)) };
+        let Some(tls) = self.access().tls.clone() else {
+            return Ok(Box::new(stream));
+        };
         let mut first = [0];
         stream.peek(&mut first).await?;
         if first[0].is_ascii_uppercase() {
-            // The request is read, because otherwise the client might get a connection reset instead of the response.
+            // The request is read, because otherwise the client might get a connection reset
+            // instead of the response.
             let _ = stream.read(&mut [0; 8192]).await?;
             stream.write_all(NOT_ENCRYPTED.as_bytes()).await?;
             return Err(io::ErrorKind::InvalidData.into());
@@ -165,7 +189,12 @@ impl Protection {
 
     /// Checks the user and the password of a request.
     pub(super) async fn check(&self, head: &Head) -> Result<(), Answer> {
-        if self.access().users.allow(head.header("authorization")).await {
+        if self
+            .access()
+            .users
+            .allow(head.header("authorization"))
+            .await
+        {
             return Ok(());
         }
         let basic = HeaderValue::from_static("Basic");

@@ -34,7 +34,11 @@ impl Node {
     pub(crate) fn new(kind: &str, children: Vec<Node>) -> Node {
         let mut stats = vec![0; 48];
         stats[place::STATE] = ONLINE;
-        Node { fields: vec![field("type", Item::Text(kind.into()))], stats, children }
+        Node {
+            fields: vec![field("type", Item::Text(kind.into()))],
+            stats,
+            children,
+        }
     }
 
     pub(crate) fn disk(name: &str) -> Node {
@@ -95,9 +99,16 @@ impl Reply {
             field("pool_guid", Item::U64(42)),
             field("error_count", Item::U64(0)),
             field("initial_load_time", Item::Words(vec![1_700_000_000, 5])),
-            field("feature_stats", Item::List(vec![field("org.open-zfs:large_blocks", Item::U64(1))])),
+            field(
+                "feature_stats",
+                Item::List(vec![field("org.open-zfs:large_blocks", Item::U64(1))]),
+            ),
         ];
-        Reply { fields, root: Node::new("root", tops), tree: vec![] }
+        Reply {
+            fields,
+            root: Node::new("root", tops),
+            tree: vec![],
+        }
     }
 
     pub(crate) fn with(mut self, name: &str, item: Item) -> Reply {
@@ -138,10 +149,18 @@ pub(crate) fn field(name: &str, item: Item) -> (String, Item) {
 }
 
 pub(crate) fn list(nodes: &[Node]) -> Item {
-    Item::Lists(nodes.iter().enumerate().map(|(id, node)| node.item(id)).collect())
+    Item::Lists(
+        nodes
+            .iter()
+            .enumerate()
+            .map(|(id, node)| node.item(id))
+            .collect(),
+    )
 }
 
 /// `count` disks, named by a letter and a number.
 pub(crate) fn disks(letter: char, count: usize) -> Vec<Node> {
-    (0..count).map(|at| Node::disk(&format!("{letter}{at}"))).collect()
+    (0..count)
+        .map(|at| Node::disk(&format!("{letter}{at}")))
+        .collect()
 }

@@ -10,7 +10,11 @@ use super::{Notes, copying};
 
 /// Fills the tree, the spares and the caches of `pool`.
 pub(super) fn read(tree: &List<'_>, resilvering: bool, pool: &mut Pool, notes: &mut Notes) {
-    let mut reader = Reader { notes, names: HashSet::new(), resilvering };
+    let mut reader = Reader {
+        notes,
+        names: HashSet::new(),
+        resilvering,
+    };
     pool.spares = reader.devices(tree.lists("spares"), Class::Spare);
     pool.caches = reader.devices(tree.lists("l2cache"), Class::Cache);
     reader.names.clear();
@@ -39,23 +43,42 @@ struct Inherited<'a> {
 impl Reader<'_> {
     fn root(&mut self, tree: &List<'_>) -> Vdev {
         let mut root = self.node(tree, String::new(), Class::Normal);
-        root.children = tree.lists("children").iter().map(|top| self.top(top)).collect();
+        root.children = tree
+            .lists("children")
+            .iter()
+            .map(|top| self.top(top))
+            .collect();
         root
     }
 
     fn top(&mut self, list: &List<'_>) -> Vdev {
         let class = class(list);
         let rebuild = self.rebuild(list);
-        let rebuilding = rebuild.as_ref().is_some_and(|rebuild| rebuild.result == ScanResult::Running);
+        let rebuilding = rebuild
+            .as_ref()
+            .is_some_and(|rebuild| rebuild.result == ScanResult::Running);
         let has_distributed_spare = has_distributed_spare(list);
-        let mut top = self.vdev(list, Inherited { name: "", class, rebuilding, has_distributed_spare });
+        let mut top = self.vdev(
+            list,
+            Inherited {
+                name: "",
+                class,
+                rebuilding,
+                has_distributed_spare,
+            },
+        );
         top.rebuild = rebuild;
         top
     }
 
     /// Spares or caches, which are not part of the tree.
     fn devices(&mut self, lists: &[List<'_>], class: Class) -> Vec<Vdev> {
-        let above = Inherited { name: "", class, rebuilding: false, has_distributed_spare: false };
+        let above = Inherited {
+            name: "",
+            class,
+            rebuilding: false,
+            has_distributed_spare: false,
+        };
         lists.iter().map(|list| self.vdev(list, above)).collect()
     }
 
@@ -72,8 +95,14 @@ impl Reader<'_> {
             vdev.incomplete = self.incomplete(&vdev, above);
             vdev.activity = Activity::read(list);
         }
-        let below = Inherited { name: &vdev.name, ..above };
-        vdev.children = children.iter().map(|child| self.vdev(child, below)).collect();
+        let below = Inherited {
+            name: &vdev.name,
+            ..above
+        };
+        vdev.children = children
+            .iter()
+            .map(|child| self.vdev(child, below))
+            .collect();
         vdev
     }
 
@@ -118,17 +147,21 @@ impl Reader<'_> {
             "hole" | "indirect" => VdevKind::Gone,
             "missing" => VdevKind::Missing,
             other => {
-                self.notes.problem(format!("`{name}`: unknown type `{other}`"));
+                self.notes
+                    .problem(format!("`{name}`: unknown type `{other}`"));
                 VdevKind::Other
             }
         }
     }
 
-    /// Whether a device lacks data. One that was attached has a mark until it is complete (`vdev_dtl_reassess` in OpenZFS
-    /// `vdev.c`). One that came back has no mark, but is written to while a resilver is running; `zpool status` prints
-    /// "(resilvering)" for it. This does not apply to a healthy disk that contains a part of a distributed spare.
+    /// Whether a device lacks data. One that was attached has a mark until it is complete
+    /// (`vdev_dtl_reassess` in OpenZFS `vdev.c`). One that came back has no mark, but is written to
+    /// while a resilver is running; `zpool status` prints "(resilvering)" for it. This does not
+    /// apply to a healthy disk that contains a part of a distributed spare.
     fn incomplete(&self, vdev: &Vdev, above: Inherited<'_>) -> bool {
-        let Some(stats) = &vdev.stats else { return vdev.attached };
+        let Some(stats) = &vdev.stats else {
+            return vdev.attached;
+        };
         let own = !above.has_distributed_spare || vdev.kind == VdevKind::DistributedSpare;
         let written = |bytes: Option<u64>| own && bytes.is_some_and(|bytes| bytes > 0);
         let catching_up = stats.state == Some(VdevState::Online)
@@ -150,30 +183,39 @@ impl Reader<'_> {
         }
     }
 
-    /// The name, with the guid as a suffix if the name is in use, and also a number if even that is in use in a damaged reply.
+    /// The name, with the guid as a suffix if the name is in use, and also a number if even that is
+    /// in use in a damaged reply.
     fn unique(&mut self, name: String, list: &List<'_>) -> String {
         if self.names.insert(name.clone()) {
             return name;
         }
         let identity = format!("{name}#{}", list.number("guid").unwrap_or_default());
         let counted = (2..).map(|count| format!("{identity}.{count}"));
-        let free = std::iter::once(identity.clone()).chain(counted).find(|name| self.names.insert(name.clone()));
+        let free = std::iter::once(identity.clone())
+            .chain(counted)
+            .find(|name| self.names.insert(name.clone()));
         free.unwrap_or(identity)
     }
 }
 
-/// Whether the kernel's name for a device may belong to another disk by now: the device was absent at the import, or is a spare or
-/// cache that is gone.
+/// Whether the kernel's name for a device may belong to another disk by now: the device was absent
+/// at the import, or is a spare or cache that is gone.
 fn has_lost_name(list: &List<'_>, vdev: &Vdev) -> bool {
     let is_apart = matches!(vdev.class, Class::Spare | Class::Cache);
     let is_gone = vdev.serves() == Some(false) && !vdev.is_open();
     vdev.has_kernel_name() && is_gone && (is_apart || list.get("not_present").is_some())
 }
 
-/// Whether a distributed spare is in use. It is listed beside the device that it replaces, one level below the other disks.
+/// Whether a distributed spare is in use. It is listed beside the device that it replaces, one
+/// level below the other disks.
 fn has_distributed_spare(top: &List<'_>) -> bool {
-    let places = top.lists("children").iter().flat_map(|place| place.lists("children"));
-    places.into_iter().any(|device| device.text("type") == Some("dspare"))
+    let places = top
+        .lists("children")
+        .iter()
+        .flat_map(|place| place.lists("children"));
+    places
+        .into_iter()
+        .any(|device| device.text("type") == Some("dspare"))
 }
 
 fn class(list: &List<'_>) -> Class {
@@ -188,7 +230,11 @@ fn class(list: &List<'_>) -> Class {
 
 /// The name of a node under its parent's.
 fn name(own: String, above: &str) -> String {
-    if above.is_empty() { own } else { format!("{above}/{own}") }
+    if above.is_empty() {
+        own
+    } else {
+        format!("{above}/{own}")
+    }
 }
 
 fn own_name(list: &List<'_>) -> String {
@@ -211,14 +257,18 @@ fn own_name(list: &List<'_>) -> String {
 
 /// The last part of the path, or the guid of a device without a path.
 fn device_name(list: &List<'_>) -> String {
-    let path = list.text("path").map(|path| whole_disk(list, path)).unwrap_or_default();
+    let path = list
+        .text("path")
+        .map(|path| whole_disk(list, path))
+        .unwrap_or_default();
     match path.rsplit('/').next() {
         Some(name) if !name.is_empty() => name.to_owned(),
         _ => list.number("guid").unwrap_or_default().to_string(),
     }
 }
 
-/// The path of the device. If ZFS was given a whole disk, this is the path of the disk, not of the partition that ZFS created.
+/// The path of the device. If ZFS was given a whole disk, this is the path of the disk, not of the
+/// partition that ZFS created.
 fn whole_disk(list: &List<'_>, path: &str) -> String {
     let whole = list.number("whole_disk") == Some(1);
     let disk = if whole { without_partition(path) } else { path };
@@ -237,7 +287,12 @@ fn without_partition(path: &str) -> &str {
     let device = base.rsplit('/').next().unwrap_or(base);
     match base.strip_suffix('p') {
         Some(disk) if disk.ends_with(|letter: char| letter.is_ascii_digit()) => disk,
-        _ if ["sd", "hd", "vd", "xvd"].iter().any(|kind| device.starts_with(kind)) => base,
+        _ if ["sd", "hd", "vd", "xvd"]
+            .iter()
+            .any(|kind| device.starts_with(kind)) =>
+        {
+            base
+        }
         _ => path,
     }
 }

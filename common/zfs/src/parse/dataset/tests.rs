@@ -10,7 +10,13 @@ fn number(name: &str, value: u64) -> (String, Item) {
 }
 
 fn text(name: &str, value: &str, source: &str) -> (String, Item) {
-    field(name, Item::List(vec![field("value", Item::Text(value.into())), field("source", Item::Text(source.into()))]))
+    field(
+        name,
+        Item::List(vec![
+            field("value", Item::Text(value.into())),
+            field("source", Item::Text(source.into())),
+        ]),
+    )
 }
 
 fn read(all: &[(String, Item)]) -> Properties {
@@ -18,35 +24,90 @@ fn read(all: &[(String, Item)]) -> Properties {
 }
 
 fn noted(namespace: &str, claim: &str, source: &str) -> Properties {
-    read(&[text("openebs.io:pvc-namespace", namespace, source), text("openebs.io:pvc-name", claim, source)])
+    read(&[
+        text("openebs.io:pvc-namespace", namespace, source),
+        text("openebs.io:pvc-name", claim, source),
+    ])
 }
 
 #[test]
 fn a_limit_of_0_is_no_limit_and_a_use_of_0_is_a_number() {
-    let names = ["usedbysnapshots", "quota", "refquota", "reservation", "refreservation"];
+    let names = [
+        "usedbysnapshots",
+        "quota",
+        "refquota",
+        "reservation",
+        "refreservation",
+    ];
     let space = read(&names.map(|name| number(name, 0))).space;
-    assert_eq!(space, Space { used_by_snapshots: Some(0), ..Space::default() });
+    assert_eq!(
+        space,
+        Space {
+            used_by_snapshots: Some(0),
+            ..Space::default()
+        }
+    );
 }
 
 #[test]
 fn an_unknown_state_of_a_key_is_neither_loaded_nor_missing() {
-    let key = |status| read(&[number("keystatus", status), text("encryptionroot", "tank/safe", "")]).key;
-    assert_eq!(key(1), Some(Key { is_loaded: false, root: Some("tank/safe".into()) }));
-    assert_eq!([0, 2, 3].map(|status| key(status).map(|key| key.is_loaded)), [None, Some(true), None]);
+    let key = |status| {
+        read(&[
+            number("keystatus", status),
+            text("encryptionroot", "tank/safe", ""),
+        ])
+        .key
+    };
+    assert_eq!(
+        key(1),
+        Some(Key {
+            is_loaded: false,
+            root: Some("tank/safe".into())
+        })
+    );
+    assert_eq!(
+        [0, 2, 3].map(|status| key(status).map(|key| key.is_loaded)),
+        [None, Some(true), None]
+    );
 }
 
 #[test]
 fn a_volume_is_known_by_its_name_or_by_its_own_properties() {
     let (name, plain) = (format!("tank/k8s/{PV}"), Properties::default());
-    assert_eq!(volume(&name, &plain), Some(Volume { name: PV, claim: None }));
-    for other in ["tank/pvc-photos", "tank/k8s", PV, &format!("{name}/below"), &format!("{name}0")] {
+    assert_eq!(
+        volume(&name, &plain),
+        Some(Volume {
+            name: PV,
+            claim: None
+        })
+    );
+    for other in [
+        "tank/pvc-photos",
+        "tank/k8s",
+        PV,
+        &format!("{name}/below"),
+        &format!("{name}0"),
+    ] {
         assert_eq!(volume(other, &plain), None, "{other}");
     }
     for source in ["tank/imported", "$recvd"] {
-        let expected = Volume { name: "imported", claim: Some(("media", "data-0")) };
-        assert_eq!(volume("tank/imported", &noted("media", "data-0", source)), Some(expected));
+        let expected = Volume {
+            name: "imported",
+            claim: Some(("media", "data-0")),
+        };
+        assert_eq!(
+            volume("tank/imported", &noted("media", "data-0", source)),
+            Some(expected)
+        );
     }
-    assert_eq!(volume("tank/imported/below", &noted("media", "data-0", "tank/imported")), None, "inherited");
+    assert_eq!(
+        volume(
+            "tank/imported/below",
+            &noted("media", "data-0", "tank/imported")
+        ),
+        None,
+        "inherited"
+    );
 }
 
 #[test]

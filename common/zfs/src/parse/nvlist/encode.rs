@@ -1,4 +1,5 @@
-//! An encoder for tests and recordings, written from the description of the format and not from the decoder.
+//! An encoder for tests and recordings, written from the description of the format and not from the
+//! decoder.
 
 /// A value to encode. `Raw` is any other type, with the bytes of its value.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,15 +30,27 @@ struct Packer {
 
 impl Packer {
     fn i16(&self, out: &mut Vec<u8>, value: i16) {
-        out.extend(if self.little { value.to_le_bytes() } else { value.to_be_bytes() });
+        out.extend(if self.little {
+            value.to_le_bytes()
+        } else {
+            value.to_be_bytes()
+        });
     }
 
     fn i32(&self, out: &mut Vec<u8>, value: i32) {
-        out.extend(if self.little { value.to_le_bytes() } else { value.to_be_bytes() });
+        out.extend(if self.little {
+            value.to_le_bytes()
+        } else {
+            value.to_be_bytes()
+        });
     }
 
     fn u64(&self, out: &mut Vec<u8>, value: u64) {
-        out.extend(if self.little { value.to_le_bytes() } else { value.to_be_bytes() });
+        out.extend(if self.little {
+            value.to_le_bytes()
+        } else {
+            value.to_be_bytes()
+        });
     }
 
     fn pairs(&self, out: &mut Vec<u8>, list: &[(String, Item)]) {
@@ -67,7 +80,8 @@ impl Packer {
         out.extend(after);
     }
 
-    /// Writes the bytes inside the pair and those after it. Returns the type and the number of elements.
+    /// Writes the bytes inside the pair and those after it. Returns the type and the number of
+    /// elements.
     fn value(&self, item: &Item, value: &mut Vec<u8>, after: &mut Vec<u8>) -> (i32, usize) {
         match item {
             Item::Flag => (1, 0),

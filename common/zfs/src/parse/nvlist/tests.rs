@@ -14,10 +14,15 @@ fn same(item: &Item, value: &Value<'_>) -> bool {
         (Item::U64(a), Value::U64(b)) => a == b,
         (Item::Text(a), Value::Text(b)) => a == b,
         (Item::Words(a), Value::Words(b)) => {
-            a.len() == b.len() && a.iter().enumerate().all(|(at, word)| b.get(at) == Some(*word))
+            a.len() == b.len()
+                && a.iter()
+                    .enumerate()
+                    .all(|(at, word)| b.get(at) == Some(*word))
         }
         (Item::List(a), Value::List(b)) => same_list(a, b),
-        (Item::Lists(a), Value::Lists(b)) => a.len() == b.len() && a.iter().zip(b).all(|(a, b)| same_list(a, b)),
+        (Item::Lists(a), Value::Lists(b)) => {
+            a.len() == b.len() && a.iter().zip(b).all(|(a, b)| same_list(a, b))
+        }
         (Item::Raw(a, _), Value::Other(b)) => a == b,
         _ => false,
     }
@@ -25,7 +30,10 @@ fn same(item: &Item, value: &Value<'_>) -> bool {
 
 fn same_list(items: &[(String, Item)], list: &List<'_>) -> bool {
     items.len() == list.pairs.len()
-        && items.iter().zip(&list.pairs).all(|((name, item), (key, value))| name == key && same(item, value))
+        && items
+            .iter()
+            .zip(&list.pairs)
+            .all(|((name, item), (key, value))| name == key && same(item, value))
 }
 
 fn item() -> impl Strategy<Value = Item> {
@@ -35,11 +43,15 @@ fn item() -> impl Strategy<Value = Item> {
         any::<u64>().prop_map(Item::U64),
         "[^\0]{0,40}".prop_map(Item::Text),
         prop::collection::vec(any::<u64>(), 0..50).prop_map(Item::Words),
-        (other, prop::collection::vec(any::<u8>(), 0..40)).prop_map(|(kind, bytes)| Item::Raw(kind, bytes)),
+        (other, prop::collection::vec(any::<u8>(), 0..40))
+            .prop_map(|(kind, bytes)| Item::Raw(kind, bytes)),
     ];
     leaf.prop_recursive(5, 60, 6, |inner| {
         let list = prop::collection::vec(("[^\0]{0,24}", inner), 0..5);
-        prop_oneof![list.clone().prop_map(Item::List), prop::collection::vec(list, 0..4).prop_map(Item::Lists)]
+        prop_oneof![
+            list.clone().prop_map(Item::List),
+            prop::collection::vec(list, 0..4).prop_map(Item::Lists)
+        ]
     })
 }
 
@@ -121,52 +133,109 @@ fn depth_is_bounded() {
     let packed = pack(&list, true);
     let decoded = decode(&packed, Limits::POOL).unwrap();
     assert_eq!(decoded.faults.len(), 1);
-    assert!(decoded.faults[0].what.contains("deeper than 20"), "{}", decoded.faults[0]);
+    assert!(
+        decoded.faults[0].what.contains("deeper than 20"),
+        "{}",
+        decoded.faults[0]
+    );
 }
 
 #[test]
 fn the_number_of_pairs_is_bounded() {
-    let list: Vec<_> = (0..100).map(|at| named(&format!("n{at}"), Item::Flag)).collect();
+    let list: Vec<_> = (0..100)
+        .map(|at| named(&format!("n{at}"), Item::Flag))
+        .collect();
     let packed = pack(&list, true);
-    let decoded = decode(&packed, Limits { pairs: 60, ..Limits::POOL }).unwrap();
+    let decoded = decode(
+        &packed,
+        Limits {
+            pairs: 60,
+            ..Limits::POOL
+        },
+    )
+    .unwrap();
     assert_eq!(decoded.list.pairs().count(), 60);
-    assert!(decoded.faults[0].what.contains("more than 60"), "{}", decoded.faults[0]);
+    assert!(
+        decoded.faults[0].what.contains("more than 60"),
+        "{}",
+        decoded.faults[0]
+    );
 }
 
 #[test]
 fn pairs_after_a_skipped_list_are_read() {
-    let inner = || vec![named("deep", Item::List(vec![named("n", Item::U64(1))])), named("n", Item::U64(2))];
-    let passed = Item::List([inner(), vec![named("many", Item::Lists(vec![inner(), inner()]))]].concat());
-    let list = [named("vdev_stats_ex", passed), named("kept", Item::List(inner())), named("n", Item::U64(3))];
+    let inner = || {
+        vec![
+            named("deep", Item::List(vec![named("n", Item::U64(1))])),
+            named("n", Item::U64(2)),
+        ]
+    };
+    let passed = Item::List(
+        [
+            inner(),
+            vec![named("many", Item::Lists(vec![inner(), inner()]))],
+        ]
+        .concat(),
+    );
+    let list = [
+        named("vdev_stats_ex", passed),
+        named("kept", Item::List(inner())),
+        named("n", Item::U64(3)),
+    ];
     let packed = pack(&list, true);
     let decoded = decode(&packed, Limits::POOL).unwrap();
     assert_eq!(decoded.faults, []);
     assert_eq!(decoded.list.list("vdev_stats_ex"), Some(&List::default()));
-    assert_eq!(decoded.list.list("kept").and_then(|kept| kept.list("deep")?.number("n")), Some(1));
+    assert_eq!(
+        decoded
+            .list
+            .list("kept")
+            .and_then(|kept| kept.list("deep")?.number("n")),
+        Some(1)
+    );
     assert_eq!(decoded.list.number("n"), Some(3));
 }
 
 #[test]
 fn an_array_cannot_claim_more_lists_than_it_has_headers() {
-    let mut packed = pack(&[named("children", Item::Lists(vec![vec![], vec![]]))], true);
+    let mut packed = pack(
+        &[named("children", Item::Lists(vec![vec![], vec![]]))],
+        true,
+    );
     packed[20..24].copy_from_slice(&i32::MAX.to_le_bytes());
     let decoded = decode(&packed, Limits::POOL).unwrap();
-    assert!(decoded.faults[0].what.contains("2147483647 lists"), "{}", decoded.faults[0]);
+    assert!(
+        decoded.faults[0].what.contains("2147483647 lists"),
+        "{}",
+        decoded.faults[0]
+    );
 }
 
 #[test]
 fn pairs_after_a_damaged_value_are_read() {
-    let list = [named("bad", Item::Raw(99, vec![1])), named("good", Item::U64(7))];
+    let list = [
+        named("bad", Item::Raw(99, vec![1])),
+        named("good", Item::U64(7)),
+    ];
     let packed = pack(&list, true);
     let decoded = decode(&packed, Limits::POOL).unwrap();
     assert_eq!(decoded.list.number("good"), Some(7));
     assert_eq!(decoded.list.get("bad"), None);
-    assert!(decoded.faults[0].to_string().contains("`bad`: an unknown type"), "{}", decoded.faults[0]);
+    assert!(
+        decoded.faults[0]
+            .to_string()
+            .contains("`bad`: an unknown type"),
+        "{}",
+        decoded.faults[0]
+    );
 }
 
 #[test]
 fn a_value_of_another_type_is_absent() {
-    let packed = pack(&[named("a", Item::Text("x".into())), named("b", Item::U64(1))], true);
+    let packed = pack(
+        &[named("a", Item::Text("x".into())), named("b", Item::U64(1))],
+        true,
+    );
     let decoded = decode(&packed, Limits::POOL).unwrap();
     assert_eq!(decoded.list.number("a"), None);
     assert_eq!(decoded.list.text("b"), None);

@@ -41,10 +41,19 @@ struct Walker<'a> {
 
 /// Decodes the pairs from the cursor to the end.
 pub(super) fn walk(cursor: Cursor<'_>, limits: Limits) -> Decoded<'_> {
-    let mut walker = Walker { cursor, limits, pairs: 0, keeps: true, faults: Vec::new() };
+    let mut walker = Walker {
+        cursor,
+        limits,
+        pairs: 0,
+        keeps: true,
+        faults: Vec::new(),
+    };
     let mut list = List::default();
     let _ = walker.list(&mut list, 1);
-    Decoded { list, faults: walker.faults }
+    Decoded {
+        list,
+        faults: walker.faults,
+    }
 }
 
 /// The fixed part of a pair and its name.
@@ -60,7 +69,10 @@ impl<'a> Walker<'a> {
     /// Reads the pairs of `list` up to its end. After an error, the pairs so far stay in it.
     fn list(&mut self, list: &mut List<'a>, depth: usize) -> Result<(), Lost> {
         if depth > self.limits.depth {
-            return self.lost(self.cursor.at(), format!("lists nested deeper than {}", self.limits.depth));
+            return self.lost(
+                self.cursor.at(),
+                format!("lists nested deeper than {}", self.limits.depth),
+            );
         }
         while let Some(header) = self.header()? {
             self.pair(list, header, depth)?;
@@ -71,7 +83,9 @@ impl<'a> Walker<'a> {
     /// Reads the next pair; `None` at the end of the list.
     fn header(&mut self) -> Result<Option<Header<'a>>, Lost> {
         let start = self.cursor.at();
-        let Some(size) = self.cursor.i32() else { return self.lost(start, "the list has no end") };
+        let Some(size) = self.cursor.i32() else {
+            return self.lost(start, "the list has no end");
+        };
         if size == 0 {
             return Ok(None);
         }
@@ -79,9 +93,14 @@ impl<'a> Walker<'a> {
         if self.pairs > self.limits.pairs {
             return self.lost(start, format!("more than {} pairs", self.limits.pairs));
         }
-        let body = usize::try_from(size).ok().and_then(|size| size.checked_sub(4));
+        let body = usize::try_from(size)
+            .ok()
+            .and_then(|size| size.checked_sub(4));
         let Some(body) = body.and_then(|body| self.cursor.take(body)) else {
-            return self.lost(start, format!("a pair of {size} bytes does not fit into what is left"));
+            return self.lost(
+                start,
+                format!("a pair of {size} bytes does not fit into what is left"),
+            );
         };
         match split(body, self.cursor.little()) {
             Some(header) => Ok(Some(header)),
@@ -90,12 +109,21 @@ impl<'a> Walker<'a> {
     }
 
     fn pair(&mut self, list: &mut List<'a>, header: Header<'a>, depth: usize) -> Result<(), Lost> {
-        let Header { name, kind, elements, value } = header;
+        let Header {
+            name,
+            kind,
+            elements,
+            value,
+        } = header;
         match kind {
             kind::LIST => {
                 let mut nested = List::default();
                 let kept = self.keeps;
-                self.keeps &= !self.limits.passed_over.iter().any(|passed| passed.as_bytes() == name);
+                self.keeps &= !self
+                    .limits
+                    .passed_over
+                    .iter()
+                    .any(|passed| passed.as_bytes() == name);
                 let outcome = self.list(&mut nested, depth + 1);
                 self.keeps = kept;
                 self.keep(list, name, Value::List(nested));
@@ -126,10 +154,20 @@ impl<'a> Walker<'a> {
         }
     }
 
-    /// Reads the lists of an array. Their headers are the value of the pair, so its size limits their number.
-    fn lists(&mut self, nested: &mut Vec<List<'a>>, elements: usize, value: usize, depth: usize) -> Result<(), Lost> {
+    /// Reads the lists of an array. Their headers are the value of the pair, so its size limits
+    /// their number.
+    fn lists(
+        &mut self,
+        nested: &mut Vec<List<'a>>,
+        elements: usize,
+        value: usize,
+        depth: usize,
+    ) -> Result<(), Lost> {
         if elements > value / (POINTER + LIST_HEADER) {
-            return self.lost(self.cursor.at(), format!("an array of {elements} lists in {value} bytes"));
+            return self.lost(
+                self.cursor.at(),
+                format!("an array of {elements} lists in {value} bytes"),
+            );
         }
         for _ in 0..elements {
             let mut one = List::default();
@@ -147,7 +185,10 @@ impl<'a> Walker<'a> {
 
     fn fault(&mut self, at: usize, what: impl Into<Cow<'static, str>>) {
         if self.faults.len() < Decoded::MAX_FAULTS {
-            self.faults.push(Fault { at, what: what.into() });
+            self.faults.push(Fault {
+                at,
+                what: what.into(),
+            });
         }
     }
 }
@@ -164,21 +205,36 @@ fn split(body: &[u8], little: bool) -> Option<Header<'_>> {
     // A flag has no value, only padding.
     cursor.take(padding)?;
     let value = cursor.take(cursor.remaining())?;
-    Some(Header { name, kind, elements, value })
+    Some(Header {
+        name,
+        kind,
+        elements,
+        value,
+    })
 }
 
 /// A value that is not a list.
-fn simple<'a>(kind: i32, elements: usize, value: &'a [u8], little: bool) -> Result<Value<'a>, &'static str> {
+fn simple<'a>(
+    kind: i32,
+    elements: usize,
+    value: &'a [u8],
+    little: bool,
+) -> Result<Value<'a>, &'static str> {
     match kind {
         kind::BOOLEAN => Ok(Value::Flag),
-        kind::U64 => Words::new(value, little).get(0).map(Value::U64).ok_or("a number of less than 8 bytes"),
+        kind::U64 => Words::new(value, little)
+            .get(0)
+            .map(Value::U64)
+            .ok_or("a number of less than 8 bytes"),
         kind::STRING => match value.split(|byte| *byte == 0).next() {
             Some(bytes) if bytes.len() < value.len() => Ok(Value::Text(text(bytes))),
             _ => Err("a text without an end"),
         },
         kind::U64_ARRAY => {
             let bytes = elements.checked_mul(8).and_then(|size| value.get(..size));
-            bytes.map(|bytes| Value::Words(Words::new(bytes, little))).ok_or("an array longer than its pair")
+            bytes
+                .map(|bytes| Value::Words(Words::new(bytes, little)))
+                .ok_or("an array longer than its pair")
         }
         _ if (1..=kind::LAST).contains(&kind) => Ok(Value::Other(kind)),
         _ => Err("an unknown type"),
@@ -195,7 +251,11 @@ pub(super) struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     pub(super) fn new(input: &'a [u8], little: bool) -> Self {
-        Cursor { input, at: 0, little }
+        Cursor {
+            input,
+            at: 0,
+            little,
+        }
     }
 
     /// Bytes from the start of the input.
@@ -225,17 +285,25 @@ impl<'a> Cursor<'a> {
 
     pub(super) fn i16(&mut self) -> Option<i16> {
         let bytes = self.take(2)?.try_into().ok()?;
-        Some(if self.little { i16::from_le_bytes(bytes) } else { i16::from_be_bytes(bytes) })
+        Some(if self.little {
+            i16::from_le_bytes(bytes)
+        } else {
+            i16::from_be_bytes(bytes)
+        })
     }
 
     pub(super) fn i32(&mut self) -> Option<i32> {
         let bytes = self.take(4)?.try_into().ok()?;
-        Some(if self.little { i32::from_le_bytes(bytes) } else { i32::from_be_bytes(bytes) })
+        Some(if self.little {
+            i32::from_le_bytes(bytes)
+        } else {
+            i32::from_be_bytes(bytes)
+        })
     }
 }
 
-/// An array of 64-bit numbers in the kernel's byte order, read without copying. For the statistics of the kernel, the length of
-/// the array also determines its layout; see [`crate::parse::layout`].
+/// An array of 64-bit numbers in the kernel's byte order, read without copying. For the statistics
+/// of the kernel, the length of the array also determines its layout; see [`crate::parse::layout`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Words<'a> {
     bytes: &'a [u8],
@@ -264,7 +332,15 @@ impl<'a> Words<'a> {
     #[must_use]
     pub fn get(&self, index: usize) -> Option<u64> {
         let start = index.checked_mul(8)?;
-        let bytes = self.bytes.get(start..start.checked_add(8)?)?.try_into().ok()?;
-        Some(if self.little { u64::from_le_bytes(bytes) } else { u64::from_be_bytes(bytes) })
+        let bytes = self
+            .bytes
+            .get(start..start.checked_add(8)?)?
+            .try_into()
+            .ok()?;
+        Some(if self.little {
+            u64::from_le_bytes(bytes)
+        } else {
+            u64::from_be_bytes(bytes)
+        })
     }
 }

@@ -6,7 +6,9 @@ use super::*;
 
 fn steps(tops: Vec<Node>) -> String {
     let pool = Reply::new(tops).pool();
-    let each = order(&pool).into_iter().map(|one| format!("{} {}", one.step.word(), one.device.device().unwrap()));
+    let each = order(&pool)
+        .into_iter()
+        .map(|one| format!("{} {}", one.step.word(), one.device.device().unwrap()));
     each.collect::<Vec<_>>().join(", ")
 }
 
@@ -29,40 +31,85 @@ fn pair(kind: &str, old: Node, new: Node) -> Node {
 #[test]
 fn a_disk_that_nothing_covers_comes_before_one_with_a_spare() {
     let spared = |spare| mirror(pair("spare", dead("a"), spare));
-    assert_eq!(steps(vec![spared(Node::disk("s")), mirror(dead("b"))]), "replace b, spared a");
-    assert_eq!(steps(vec![spared(filling("s")), mirror(dead("b"))]), "replace b, wait a");
+    assert_eq!(
+        steps(vec![spared(Node::disk("s")), mirror(dead("b"))]),
+        "replace b, spared a"
+    );
+    assert_eq!(
+        steps(vec![spared(filling("s")), mirror(dead("b"))]),
+        "replace b, wait a"
+    );
     assert_eq!(steps(vec![spared(dead("s"))]), "replace a");
 }
 
 #[test]
 fn the_weakest_vdev_comes_first_whatever_its_class() {
-    let raidz = || Node::raidz(2, vec![dead("a"), Node::disk("b"), Node::disk("c"), Node::disk("d")]);
+    let raidz = || {
+        Node::raidz(
+            2,
+            vec![dead("a"), Node::disk("b"), Node::disk("c"), Node::disk("d")],
+        )
+    };
     let of = |class: &str, side| mirror(side).with("alloc_bias", Item::Text(class.into()));
-    assert_eq!(steps(vec![raidz(), of("special", dead("s"))]), "replace s, replace a");
-    assert_eq!(steps(vec![raidz(), of("special", Node::disk("s").state(OFFLINE))]), "online s, replace a");
-    assert_eq!(steps(vec![of("log", dead("l")), raidz()]), "replace a, replace l");
+    assert_eq!(
+        steps(vec![raidz(), of("special", dead("s"))]),
+        "replace s, replace a"
+    );
+    assert_eq!(
+        steps(vec![raidz(), of("special", Node::disk("s").state(OFFLINE))]),
+        "online s, replace a"
+    );
+    assert_eq!(
+        steps(vec![of("log", dead("l")), raidz()]),
+        "replace a, replace l"
+    );
 }
 
 #[test]
 fn a_disk_with_errors_comes_after_one_that_is_gone() {
     let sick = || Node::disk("sick").state(DEGRADED);
-    assert_eq!(steps(vec![Node::new("mirror", vec![sick(), dead("a")])]), "replace a, replace sick");
-    assert_eq!(steps(vec![mirror(pair("spare", sick(), Node::disk("s")))]), "spared sick");
+    assert_eq!(
+        steps(vec![Node::new("mirror", vec![sick(), dead("a")])]),
+        "replace a, replace sick"
+    );
+    assert_eq!(
+        steps(vec![mirror(pair("spare", sick(), Node::disk("s")))]),
+        "spared sick"
+    );
 }
 
 #[test]
 fn a_replacement_is_waited_for_unless_it_has_failed_too() {
-    assert_eq!(steps(vec![mirror(pair("replacing", dead("old"), filling("new")))]), "wait new");
-    assert_eq!(steps(vec![mirror(pair("replacing", dead("old"), dead("new")))]), "replace new");
-    assert_eq!(steps(vec![mirror(pair("replacing", Node::disk("old"), filling("new")))]), "");
+    assert_eq!(
+        steps(vec![mirror(pair("replacing", dead("old"), filling("new")))]),
+        "wait new"
+    );
+    assert_eq!(
+        steps(vec![mirror(pair("replacing", dead("old"), dead("new")))]),
+        "replace new"
+    );
+    assert_eq!(
+        steps(vec![mirror(pair(
+            "replacing",
+            Node::disk("old"),
+            filling("new")
+        ))]),
+        ""
+    );
     assert_eq!(steps(vec![mirror(filling("attached"))]), "");
 }
 
 #[test]
 fn the_last_copy_cannot_be_replaced() {
     let lost = Node::new("mirror", vec![dead("a"), dead("b")]).state(CANT_OPEN);
-    assert_eq!(steps(vec![mirror(dead("c")), lost]), "reconnect a, reconnect b, replace c");
-    assert_eq!(steps(vec![dead("log").with("is_log", Item::U64(1))]), "replace log");
+    assert_eq!(
+        steps(vec![mirror(dead("c")), lost]),
+        "reconnect a, reconnect b, replace c"
+    );
+    assert_eq!(
+        steps(vec![dead("log").with("is_log", Item::U64(1))]),
+        "replace log"
+    );
 }
 
 proptest! {

@@ -4,7 +4,13 @@ use super::*;
 fn recorded(name: &str, content: &[u8]) -> tempfile::TempDir {
     let root = tempfile::tempdir().unwrap();
     std::fs::create_dir_all(root.path().join("dev/zfs")).unwrap();
-    std::fs::write(root.path().join("dev/zfs").join(format!("{name}.pool_stats")), content).unwrap();
+    std::fs::write(
+        root.path()
+            .join("dev/zfs")
+            .join(format!("{name}.pool_stats")),
+        content,
+    )
+    .unwrap();
     root
 }
 
@@ -13,23 +19,40 @@ fn ask(root: &Path, pool: &str) -> Answer {
 }
 
 fn ask_by(call: u8, root: &Path, pool: &str) -> Answer {
-    Answerer::new(root).answer(&[&[call], pool.as_bytes()].concat(), b"of the last answer".to_vec())
+    Answerer::new(root).answer(
+        &[&[call], pool.as_bytes()].concat(),
+        b"of the last answer".to_vec(),
+    )
 }
 
 #[test]
 fn a_recording_is_answered_like_a_device() {
     for name in ["tank", "pool with space", "backup-usb.1:x"] {
         let root = recorded(name, b"errno=0 cookie=2\nbytes");
-        let reply = Reply { errno: 0, cookie: 2, packed: b"bytes".to_vec() };
+        let reply = Reply {
+            errno: 0,
+            cookie: 2,
+            packed: b"bytes".to_vec(),
+        };
         assert_eq!(ask(root.path(), name), Answer::Kernel(reply));
         assert_eq!(
             kind_of(&ask_by(OBJSET_STATS, root.path(), name)),
             FailureKind::Absent,
             "another call, another file"
         );
-        std::fs::write(root.path().join(format!("dev/zfs/{name}.objset_stats")), b"errno=11 cookie=0\n").unwrap();
-        let refused = Reply { errno: 11, ..Reply::default() };
-        assert_eq!(ask_by(OBJSET_STATS, root.path(), name), Answer::Kernel(refused));
+        std::fs::write(
+            root.path().join(format!("dev/zfs/{name}.objset_stats")),
+            b"errno=11 cookie=0\n",
+        )
+        .unwrap();
+        let refused = Reply {
+            errno: 11,
+            ..Reply::default()
+        };
+        assert_eq!(
+            ask_by(OBJSET_STATS, root.path(), name),
+            Answer::Kernel(refused)
+        );
     }
 }
 
@@ -37,14 +60,40 @@ fn a_recording_is_answered_like_a_device() {
 fn a_recorded_list_has_one_page() {
     let root = recorded("tank", b"errno=0 cookie=0\n");
     std::fs::create_dir_all(root.path().join("dev/zfs/tank")).unwrap();
-    std::fs::write(root.path().join("dev/zfs/tank/data.snapshots"), b"errno=3 cookie=9\nentries").unwrap();
-    std::fs::write(root.path().join("dev/zfs/tank/data@a.objset_stats"), b"errno=0 cookie=0\nlist").unwrap();
+    std::fs::write(
+        root.path().join("dev/zfs/tank/data.snapshots"),
+        b"errno=3 cookie=9\nentries",
+    )
+    .unwrap();
+    std::fs::write(
+        root.path().join("dev/zfs/tank/data@a.objset_stats"),
+        b"errno=0 cookie=0\nlist",
+    )
+    .unwrap();
     let ask = |question: &[u8]| Answerer::new(root.path()).answer(question, vec![]);
-    let page = Reply { errno: 3, cookie: 9, packed: b"entries".to_vec() };
+    let page = Reply {
+        errno: 3,
+        cookie: 9,
+        packed: b"entries".to_vec(),
+    };
     assert_eq!(ask(b"s\0\0\0\0\0\0\0\0tank/data"), Answer::Kernel(page));
-    assert_eq!(kind_of(&ask(b"d\0\0\0\0\0\0\0\0tank/data")), FailureKind::Absent, "another list, another file");
-    assert_eq!(ask(b"otank/data@a"), Answer::Kernel(Reply { packed: b"list".to_vec(), ..Reply::default() }));
-    assert_eq!(kind_of(&ask(b"stank")), FailureKind::Malformed, "a list without a position");
+    assert_eq!(
+        kind_of(&ask(b"d\0\0\0\0\0\0\0\0tank/data")),
+        FailureKind::Absent,
+        "another list, another file"
+    );
+    assert_eq!(
+        ask(b"otank/data@a"),
+        Answer::Kernel(Reply {
+            packed: b"list".to_vec(),
+            ..Reply::default()
+        })
+    );
+    assert_eq!(
+        kind_of(&ask(b"stank")),
+        FailureKind::Malformed,
+        "a list without a position"
+    );
 }
 
 fn kind_of(answer: &Answer) -> FailureKind {
@@ -59,9 +108,15 @@ fn an_unanswered_question_has_a_reason() {
     let root = recorded("tank", b"nonsense");
     assert_eq!(kind_of(&ask(root.path(), "tank")), FailureKind::Malformed);
     assert_eq!(kind_of(&ask(root.path(), "gone")), FailureKind::Absent);
-    assert_eq!(kind_of(&ask(root.path(), "../zfs/tank")), FailureKind::Refused);
+    assert_eq!(
+        kind_of(&ask(root.path(), "../zfs/tank")),
+        FailureKind::Refused
+    );
     for question in [&b"p\xff"[..], b"tank", b""] {
-        assert_eq!(kind_of(&Answerer::new(root.path()).answer(question, vec![])), FailureKind::Malformed);
+        assert_eq!(
+            kind_of(&Answerer::new(root.path()).answer(question, vec![])),
+            FailureKind::Malformed
+        );
     }
     let bare = tempfile::tempdir().unwrap();
     let answer = ask(bare.path(), "tank");
@@ -75,10 +130,19 @@ fn another_device_refuses_the_call() {
     let root = tempfile::tempdir().unwrap();
     std::fs::create_dir_all(root.path().join("dev")).unwrap();
     std::fs::write(root.path().join("dev/zfs"), b"no device").unwrap();
-    let reply = Reply { errno: nix::libc::ENOTTY, cookie: 0, packed: vec![] };
+    let reply = Reply {
+        errno: nix::libc::ENOTTY,
+        cookie: 0,
+        packed: vec![],
+    };
     assert_eq!(ask(root.path(), "tank"), Answer::Kernel(reply.clone()));
-    let page = Answerer::new(root.path()).answer(b"s\x07\0\0\0\0\0\0\0tank", b"of the last answer".to_vec());
+    let page = Answerer::new(root.path())
+        .answer(b"s\x07\0\0\0\0\0\0\0tank", b"of the last answer".to_vec());
     assert_eq!(page, Answer::Kernel(Reply { cookie: 7, ..reply }));
-    let long = Reply { errno: nix::libc::ENAMETOOLONG, cookie: 0, packed: vec![] };
+    let long = Reply {
+        errno: nix::libc::ENAMETOOLONG,
+        cookie: 0,
+        packed: vec![],
+    };
     assert_eq!(ask(root.path(), &"x".repeat(256)), Answer::Kernel(long));
 }

@@ -24,14 +24,23 @@ const TXGS: &str = "txg birth state ndirty nread nwritten reads writes otime qti
                     9 10000000000 S 0 0 0 0 0 1000000000 0 0 0\n";
 
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_700_000_000), Duration::from_secs(seconds))
+    Timestamp::at(
+        Duration::from_secs(1_700_000_000),
+        Duration::from_secs(seconds),
+    )
 }
 
 #[test]
 fn without_zfs_every_file_is_absent() {
     let machine = Files::new(&[]);
-    assert_eq!(machine.machine().pools().unwrap_err().kind, FailureKind::Absent);
-    assert_eq!(machine.machine().version().unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(
+        machine.machine().pools().unwrap_err().kind,
+        FailureKind::Absent
+    );
+    assert_eq!(
+        machine.machine().version().unwrap_err().kind,
+        FailureKind::Absent
+    );
     assert_eq!(machine.machine().hostid(), None);
 }
 
@@ -43,7 +52,10 @@ fn a_pool_is_a_folder_with_a_state() {
         ("proc/spl/kstat/zfs/pool with space/state", "ONLINE\n"),
         ("proc/spl/kstat/zfs/backup-usb.1:x/state", "ONLINE\n"),
     ]);
-    assert_eq!(machine.machine().pools().unwrap(), ["backup-usb.1:x", "pool with space"]);
+    assert_eq!(
+        machine.machine().pools().unwrap(),
+        ["backup-usb.1:x", "pool with space"]
+    );
 }
 
 #[test]
@@ -63,39 +75,82 @@ fn the_guid_of_a_pool_and_the_boot_id_are_read() {
         ("proc/spl/kstat/zfs/cold/guid", "0\n"),
         ("proc/sys/kernel/random/boot_id", "3a1f\n"),
     ]);
-    assert_eq!(machine.machine().pool("tank", at(0)).guid, Some(10_439_670_122_211_158_632));
-    assert_eq!(machine.machine().pool("cold", at(0)).guid, None, "it is not open");
+    assert_eq!(
+        machine.machine().pool("tank", at(0)).guid,
+        Some(10_439_670_122_211_158_632)
+    );
+    assert_eq!(
+        machine.machine().pool("cold", at(0)).guid,
+        None,
+        "it is not open"
+    );
     assert_eq!(machine.machine().boot().as_deref(), Some("3a1f"));
     assert_eq!(Files::new(&[]).machine().boot(), None);
 }
 
 #[test]
 fn a_recording_uses_the_time_at_which_it_was_made() {
-    let live = Files::new(&[("proc/spl/kstat/zfs/tank/txgs", TXGS), ("proc/uptime", "99.5 1.0\n"), ("dev/zfs", "")]);
-    assert_eq!(live.machine().pool("tank", at(31)).syncing.unwrap(), Some(Duration::from_secs(20)));
+    let live = Files::new(&[
+        ("proc/spl/kstat/zfs/tank/txgs", TXGS),
+        ("proc/uptime", "99.5 1.0\n"),
+        ("dev/zfs", ""),
+    ]);
+    assert_eq!(
+        live.machine().pool("tank", at(31)).syncing.unwrap(),
+        Some(Duration::from_secs(20))
+    );
     let recorded = Files::new(&[
         ("proc/spl/kstat/zfs/tank/txgs", TXGS),
         ("proc/uptime", "99.5 1.0\n"),
         ("dev/zfs/tank.pool_stats", ""),
     ]);
-    assert_eq!(recorded.machine().pool("tank", at(31)).syncing.unwrap(), Some(Duration::from_millis(88_500)));
+    assert_eq!(
+        recorded.machine().pool("tank", at(31)).syncing.unwrap(),
+        Some(Duration::from_millis(88_500))
+    );
     let dated = Files::new(&[
         ("proc/uptime", "99.5 1.0\n"),
         ("proc/stat", "cpu 1 2\nbtime 1700000000\n"),
         ("dev/zfs/tank.pool_stats", ""),
     ]);
-    let made = Timestamp::at(Duration::from_millis(1_700_000_099_500), Duration::from_millis(99_500));
+    let made = Timestamp::at(
+        Duration::from_millis(1_700_000_099_500),
+        Duration::from_millis(99_500),
+    );
     assert_eq!(dated.machine().moment(at(31)).unwrap(), made);
     let broken = Files::new(&[("proc/uptime", "soon"), ("dev/zfs/tank.pool_stats", "")]);
-    assert_eq!(broken.machine().pool("tank", at(31)).syncing.unwrap_err().kind, FailureKind::Malformed);
+    assert_eq!(
+        broken
+            .machine()
+            .pool("tank", at(31))
+            .syncing
+            .unwrap_err()
+            .kind,
+        FailureKind::Malformed
+    );
 }
 
 #[test]
 fn the_host_id_is_the_parameter_or_the_file() {
     let parameter = ("sys/module/spl/parameters/spl_hostid", "7\n");
-    assert_eq!(Files::new(&[parameter, ("etc/hostid", "\x01\0\0\0")]).machine().hostid(), Some(7));
+    assert_eq!(
+        Files::new(&[parameter, ("etc/hostid", "\x01\0\0\0")])
+            .machine()
+            .hostid(),
+        Some(7)
+    );
     let unset = ("sys/module/spl/parameters/spl_hostid", "0\n");
     let one = u64::from(u32::from_ne_bytes([1, 0, 0, 0]));
-    assert_eq!(Files::new(&[unset, ("etc/hostid", "\x01\0\0\0")]).machine().hostid(), Some(one));
-    assert_eq!(Files::new(&[unset, ("etc/hostid", "\x01")]).machine().hostid(), None);
+    assert_eq!(
+        Files::new(&[unset, ("etc/hostid", "\x01\0\0\0")])
+            .machine()
+            .hostid(),
+        Some(one)
+    );
+    assert_eq!(
+        Files::new(&[unset, ("etc/hostid", "\x01")])
+            .machine()
+            .hostid(),
+        None
+    );
 }

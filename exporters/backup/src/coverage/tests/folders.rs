@@ -14,7 +14,12 @@ fn usb() -> Storage {
 
 #[test]
 fn without_reading_back_only_a_dataset_that_a_path_names_is_covered() {
-    let datasets = vec![dataset("tank", 2), dataset("tank/mail", 5), dataset("tank/photos", 100), dataset("tank2", 1)];
+    let datasets = vec![
+        dataset("tank", 2),
+        dataset("tank/mail", 5),
+        dataset("tank/photos", 100),
+        dataset("tank2", 1),
+    ];
     for (path, gibibytes, expected) in [
         ("/tank", 107, [COVERED, MOUNT, MOUNT, NONE]),
         ("/tank/mail/", 5, [NONE, COVERED, NONE, NONE]),
@@ -22,9 +27,28 @@ fn without_reading_back_only_a_dataset_that_a_path_names_is_covered() {
         ("/tank/photos/2026", 20, [NONE, NONE, PART, NONE]),
     ] {
         let house = House::new(RESTIC, None, datasets.clone());
-        let (host, paths, size) = ("odin".to_owned(), vec![path.to_owned()], Some(gibibytes * GIB));
-        house.read("r", [item(&usb(), [Held::Folders(Folders { host, paths, size, ..Folders::default() })])]);
-        assert_eq!(["tank", "tank/mail", "tank/photos", "tank2"].map(|name| house.verdict(name)), expected, "{path}");
+        let (host, paths, size) = (
+            "odin".to_owned(),
+            vec![path.to_owned()],
+            Some(gibibytes * GIB),
+        );
+        house.read(
+            "r",
+            [item(
+                &usb(),
+                [Held::Folders(Folders {
+                    host,
+                    paths,
+                    size,
+                    ..Folders::default()
+                })],
+            )],
+        );
+        assert_eq!(
+            ["tank", "tank/mail", "tank/photos", "tank2"].map(|name| house.verdict(name)),
+            expected,
+            "{path}"
+        );
     }
 }
 
@@ -32,24 +56,57 @@ fn without_reading_back_only_a_dataset_that_a_path_names_is_covered() {
 fn the_same_path_on_another_host_is_other_data() {
     let storage = "/var/snap/microk8s/common/default-storage";
     let on = |name, node| claim(name, node, Volume::HostPath(format!("{storage}/one")));
-    let claims = vec![on("a/here", "odin"), on("a/there", "pi-2"), Claim { node: None, ..on("a/anywhere", "") }];
+    let claims = vec![
+        on("a/here", "odin"),
+        on("a/there", "pi-2"),
+        Claim {
+            node: None,
+            ..on("a/anywhere", "")
+        },
+    ];
     let house = House::new(RESTIC, Some(claims), Vec::new());
     let verdicts = |host: &str, path: &str| {
-        let folders = Folders { host: host.to_owned(), paths: vec![path.to_owned()], ..Folders::default() };
+        let folders = Folders {
+            host: host.to_owned(),
+            paths: vec![path.to_owned()],
+            ..Folders::default()
+        };
         house.read("r", [item(&Storage::Cloud, [Held::Folders(folders)])]);
         lock(&house.coverage.known).memory.clear();
         ["a/here", "a/there", "a/anywhere"].map(|name| house.verdict(name).0)
     };
-    assert_eq!(verdicts("odin", "/var"), [State::Covered, State::None, State::Unknown]);
-    assert_eq!(verdicts("pi-2", storage), [State::None, State::Covered, State::Unknown]);
-    assert_eq!(verdicts("pi-2", "/var"), [State::None, State::Unknown, State::Unknown]);
+    assert_eq!(
+        verdicts("odin", "/var"),
+        [State::Covered, State::None, State::Unknown]
+    );
+    assert_eq!(
+        verdicts("pi-2", storage),
+        [State::None, State::Covered, State::Unknown]
+    );
+    assert_eq!(
+        verdicts("pi-2", "/var"),
+        [State::None, State::Unknown, State::Unknown]
+    );
 }
 
 #[test]
 fn new_data_waits_for_the_next_backup_and_no_longer() {
-    let created = |name, time| Dataset { created: at(time), ..dataset(name, 1) };
-    let house = House::new(RESTIC, None, vec![created("tank/new", NIGHT + 1), created("tank/skipped", NIGHT - 1)]);
+    let created = |name, time| Dataset {
+        created: at(time),
+        ..dataset(name, 1)
+    };
+    let house = House::new(
+        RESTIC,
+        None,
+        vec![
+            created("tank/new", NIGHT + 1),
+            created("tank/skipped", NIGHT - 1),
+        ],
+    );
     house.read("r", [item(&usb(), [of_folders(&["/tank/new"], &[], None)])]);
-    assert_eq!([house.verdict("tank/new").0, house.verdict("tank/skipped").0], [State::New, State::None]);
+    assert_eq!(
+        [house.verdict("tank/new").0, house.verdict("tank/skipped").0],
+        [State::New, State::None]
+    );
     assert_eq!(house.row("tank/new", NOW + 24 * HOUR).state, State::None);
 }

@@ -1,4 +1,5 @@
-//! What a cron expression means to the program that runs it, written out so that croner reads the same.
+//! What a cron expression means to the program that runs it, written out so that croner reads the
+//! same.
 //!
 //! | | cron (Vixie, `entry.c`) | robfig/cron 3 (`parser.go`) | hashicorp/cronexpr (`cronexpr_parse.go`) |
 //! |---|---|---|---|
@@ -7,7 +8,8 @@
 //! | `0 3 * * 5-7` | Friday to Sunday | refused | Friday and Saturday |
 //! | six fields | refused | refused | the last one is the year |
 //!
-//! What a program refuses is read as croner reads it: `L`, `W`, `#`, and seconds before the minutes.
+//! What a program refuses is read as croner reads it: `L`, `W`, `#`, and seconds before the
+//! minutes.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -31,9 +33,21 @@ struct Field {
     names: &'static [&'static str],
 }
 
-const MINUTES: Field = Field { first: 0, last: 59, names: &[] };
-const HOURS: Field = Field { first: 0, last: 23, names: &[] };
-const DAYS: Field = Field { first: 1, last: 31, names: &[] };
+const MINUTES: Field = Field {
+    first: 0,
+    last: 59,
+    names: &[],
+};
+const HOURS: Field = Field {
+    first: 0,
+    last: 23,
+    names: &[],
+};
+const DAYS: Field = Field {
+    first: 1,
+    last: 31,
+    names: &[],
+};
 const MONTHS: Field = Field {
     first: 1,
     last: 12,
@@ -52,13 +66,28 @@ const MONTHS: Field = Field {
         "december",
     ],
 };
-const WEEKDAYS: Field =
-    Field { first: 0, last: 6, names: &["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"] };
-const YEARS: Field = Field { first: 1970, last: 2099, names: &[] };
+const WEEKDAYS: Field = Field {
+    first: 0,
+    last: 6,
+    names: &[
+        "sunday",
+        "monday",
+        "tuesday",
+        "wednesday",
+        "thursday",
+        "friday",
+        "saturday",
+    ],
+};
+const YEARS: Field = Field {
+    first: 1970,
+    last: 2099,
+    names: &[],
+};
 
 impl Dialect {
-    /// The same times in a form that every program reads alike: lists of numbers. `None` if it has too few or too many fields,
-    /// or one without a value.
+    /// The same times in a form that every program reads alike: lists of numbers. `None` if it has
+    /// too few or too many fields, or one without a value.
     pub(super) fn translate(self, text: &str) -> Option<String> {
         let text = text.to_ascii_lowercase();
         if text == "@midnight" {
@@ -71,7 +100,9 @@ impl Dialect {
             (Dialect::Cronexpr, 7..) => (fields[0], &fields[1..6], fields[6]),
             _ => return None,
         };
-        let [minutes, hours, days, months, weekdays] = *fields else { return None };
+        let [minutes, hours, days, months, weekdays] = *fields else {
+            return None;
+        };
         let is_star = |field: &str| field.starts_with(['*', '?']);
         let is_both = self == Dialect::Vixie && (is_star(days) || is_star(weekdays));
         let (days, weekdays) = match (self.list(days, &DAYS), self.list(weekdays, &WEEKDAYS)) {
@@ -81,26 +112,52 @@ impl Dialect {
             both => both,
         };
         // With `+`, a day must match both fields. Without it, one is enough.
-        let both = if is_both && days != "*" && weekdays != "*" && !weekdays.starts_with('+') { "+" } else { "" };
-        let (seconds, minutes, hours) =
-            (self.list(seconds, &MINUTES), self.list(minutes, &MINUTES), self.list(hours, &HOURS));
+        let both = if is_both && days != "*" && weekdays != "*" && !weekdays.starts_with('+') {
+            "+"
+        } else {
+            ""
+        };
+        let (seconds, minutes, hours) = (
+            self.list(seconds, &MINUTES),
+            self.list(minutes, &MINUTES),
+            self.list(hours, &HOURS),
+        );
         let (months, year) = (self.list(months, &MONTHS), self.list(year, &YEARS));
-        let fields = [seconds, minutes, hours, days, months, format!("{both}{weekdays}"), year];
-        fields.iter().all(|field| !field.is_empty()).then(|| fields.join(" "))
+        let fields = [
+            seconds,
+            minutes,
+            hours,
+            days,
+            months,
+            format!("{both}{weekdays}"),
+            year,
+        ];
+        fields
+            .iter()
+            .all(|field| !field.is_empty())
+            .then(|| fields.join(" "))
     }
 
-    /// `*`, or the values of a field one by one. An entry that is no range of this field stays as it is.
+    /// `*`, or the values of a field one by one. An entry that is no range of this field stays as
+    /// it is.
     fn list(self, text: &str, field: &Field) -> String {
         if text.starts_with('+') && self != Dialect::Robfig {
             return text.to_owned();
         }
         let entries: Vec<&str> = text.split(',').filter(|entry| !entry.is_empty()).collect();
         let is_star = |entry: &&str| {
-            let (range, step) = entry.split_once('/').map_or((*entry, None), |(range, step)| (range, Some(step)));
-            is_any(range) && step.is_none_or(|step| self == Dialect::Robfig && step.parse() == Ok(1_u64))
+            let (range, step) = entry
+                .split_once('/')
+                .map_or((*entry, None), |(range, step)| (range, Some(step)));
+            is_any(range)
+                && step.is_none_or(|step| self == Dialect::Robfig && step.parse() == Ok(1_u64))
         };
         // cron looks only at the first character.
-        let looked_at = if self == Dialect::Vixie { 1 } else { entries.len() };
+        let looked_at = if self == Dialect::Vixie {
+            1
+        } else {
+            entries.len()
+        };
         if entries.iter().take(looked_at).any(is_star) {
             return "*".to_owned();
         }
@@ -110,21 +167,36 @@ impl Dialect {
                 Some(found) => values.extend(found),
                 None => {
                     let last_in_month = entry.strip_suffix('l').and_then(|day| field.value(day));
-                    others.push(last_in_month.map_or_else(|| entry.to_owned(), |day| format!("{day}L")));
+                    others.push(
+                        last_in_month.map_or_else(|| entry.to_owned(), |day| format!("{day}L")),
+                    );
                 }
             }
         }
-        values.iter().map(u64::to_string).chain(others).collect::<Vec<_>>().join(",")
+        values
+            .iter()
+            .map(u64::to_string)
+            .chain(others)
+            .collect::<Vec<_>>()
+            .join(",")
     }
 
     /// The values of `*`, `5`, `1-5`, or one of these with a step.
     fn values(self, entry: &str, field: &Field) -> Option<impl Iterator<Item = u64>> {
-        let (range, step) = entry.split_once('/').map_or((entry, None), |(range, step)| (range, Some(step)));
+        let (range, step) = entry
+            .split_once('/')
+            .map_or((entry, None), |(range, step)| (range, Some(step)));
         let is_cronexpr_week = self == Dialect::Cronexpr && *field == WEEKDAYS;
-        let value = |text: &str| field.value(text).map(|value| if is_cronexpr_week { value % 7 } else { value });
+        let value = |text: &str| {
+            field
+                .value(text)
+                .map(|value| if is_cronexpr_week { value % 7 } else { value })
+        };
         let (first, last) = match range.split_once('-') {
             _ if is_any(range) => (field.first, field.last),
-            Some((first, last)) if is_cronexpr_week && value(last)? == 0 => (value(first)?, field.last),
+            Some((first, last)) if is_cronexpr_week && value(last)? == 0 => {
+                (value(first)?, field.last)
+            }
             Some((first, last)) => (value(first)?, value(last)?),
             None if step.is_some() => (value(range)?, field.last),
             None => (value(range)?, value(range)?),
@@ -144,14 +216,20 @@ fn is_any(range: &str) -> bool {
 impl Field {
     /// A number, a name, or the first three letters of a name.
     fn value(&self, text: &str) -> Option<u64> {
-        let named = (self.first..).zip(self.names).find(|(_, name)| **name == text || name[..3] == *text);
-        let value = named.map(|(value, _)| value).or_else(|| text.parse().ok())?;
+        let named = (self.first..)
+            .zip(self.names)
+            .find(|(_, name)| **name == text || name[..3] == *text);
+        let value = named
+            .map(|(value, _)| value)
+            .or_else(|| text.parse().ok())?;
         // Sunday is 0 and 7.
-        ((self.first..=self.last).contains(&value) || (*self == WEEKDAYS && value == 7)).then_some(value)
+        ((self.first..=self.last).contains(&value) || (*self == WEEKDAYS && value == 7))
+            .then_some(value)
     }
 }
 
-/// A duration of Go (`time.ParseDuration`) such as `1h30m` or `1.5h`, in whole seconds. A negative one is zero.
+/// A duration of Go (`time.ParseDuration`) such as `1h30m` or `1.5h`, in whole seconds. A negative
+/// one is zero.
 pub(super) fn go_duration(text: &str) -> Option<Duration> {
     let is_digit = |letter: char| letter.is_ascii_digit() || letter == '.';
     let mut rest = text.strip_prefix(['+', '-']).unwrap_or(text);
@@ -171,9 +249,15 @@ pub(super) fn go_duration(text: &str) -> Option<Duration> {
             "ns" => 1e-9,
             _ => return None,
         };
-        sum = sum.checked_add(Duration::try_from_secs_f64(number.parse::<f64>().ok()? * seconds).ok()?)?;
+        sum = sum.checked_add(
+            Duration::try_from_secs_f64(number.parse::<f64>().ok()? * seconds).ok()?,
+        )?;
         if after.is_empty() {
-            return Some(Duration::from_secs(if text.starts_with('-') { 0 } else { sum.as_secs() }));
+            return Some(Duration::from_secs(if text.starts_with('-') {
+                0
+            } else {
+                sum.as_secs()
+            }));
         }
         rest = after;
     }

@@ -3,7 +3,8 @@
 /// A program. Lists have spaces between their words.
 pub(super) struct Program {
     pub(super) name: &'static str,
-    /// It makes a backup if all words of one of these lists are among its arguments, or always if there is no list.
+    /// It makes a backup if all words of one of these lists are among its arguments, or always if
+    /// there is no list.
     verbs: &'static [&'static str],
     /// With one of these arguments it makes none.
     unless: &'static str,
@@ -12,11 +13,25 @@ pub(super) struct Program {
 }
 
 const fn tool(name: &'static str, verbs: &'static [&'static str], unless: &'static str) -> Program {
-    Program { name, verbs, unless, is_general: false }
+    Program {
+        name,
+        verbs,
+        unless,
+        is_general: false,
+    }
 }
 
-const fn general(name: &'static str, verbs: &'static [&'static str], unless: &'static str) -> Program {
-    Program { name, verbs, unless, is_general: true }
+const fn general(
+    name: &'static str,
+    verbs: &'static [&'static str],
+    unless: &'static str,
+) -> Program {
+    Program {
+        name,
+        verbs,
+        unless,
+        is_general: true,
+    }
 }
 
 /// Arguments with which no program makes a backup.
@@ -33,7 +48,11 @@ pub(super) const PROGRAMS: &[Program] = &[
     tool("backupninja", &[], ""),
     tool("barman", &["backup"], ""),
     tool("borg", &["create"], "-n"),
-    tool("borgmatic", &[], "-n check compact config extract info list prune repo-info repo-list restore rinfo rlist"),
+    tool(
+        "borgmatic",
+        &[],
+        "-n check compact config extract info list prune repo-info repo-list restore rinfo rlist",
+    ),
     tool("btrbk", &["run", "resume", "archive"], "-n"),
     general("btrfs", &["send"], ""),
     tool("bup", &["save"], ""),
@@ -71,7 +90,11 @@ pub(super) const PROGRAMS: &[Program] = &[
     tool("pgbackrest", &["backup"], ""),
     tool("proxmox-backup-client", &["backup"], ""),
     tool("rclone", &["copy", "copyto", "sync"], "-n"),
-    tool("rdiff-backup", &[], "--remove-older-than --verify compare list remove restore verify"),
+    tool(
+        "rdiff-backup",
+        &[],
+        "--remove-older-than --verify compare list remove restore verify",
+    ),
     general("redis-cli", &["--rdb"], ""),
     tool("restic", &["backup"], OF_RESTIC),
     tool("resticprofile", &["backup", "run-schedule"], OF_RESTIC),
@@ -80,7 +103,11 @@ pub(super) const PROGRAMS: &[Program] = &[
     tool("rustic", &["backup"], OF_RESTIC),
     general("s3cmd", &["sync", "put"], ""),
     tool("slapcat", &[], ""),
-    general("sqlite3", &[".backup", ".dump", "vacuum into", "VACUUM INTO"], ""),
+    general(
+        "sqlite3",
+        &[".backup", ".dump", "vacuum into", "VACUUM INTO"],
+        "",
+    ),
     tool("syncoid", &[], ""),
     general("talosctl", &["etcd snapshot"], ""),
     general("tar", &[], "--remove-files"),
@@ -98,20 +125,31 @@ pub(super) const PROGRAMS: &[Program] = &[
 impl Program {
     /// Whether some words have one of its verbs.
     pub(super) fn has_verb(&self, words: &[&str]) -> bool {
-        self.verbs.iter().any(|verb| verb.split(' ').all(|word| words.contains(&word)))
+        self.verbs
+            .iter()
+            .any(|verb| verb.split(' ').all(|word| words.contains(&word)))
     }
 
     /// Whether it makes a backup with these arguments.
     pub(super) fn makes_backup(&self, arguments: &[String]) -> bool {
         // The statement for sqlite3 is one argument.
-        let words: Vec<&str> = arguments.iter().flat_map(|word| word.split_whitespace()).collect();
+        let words: Vec<&str> = arguments
+            .iter()
+            .flat_map(|word| word.split_whitespace())
+            .collect();
         let is_verb = |word: &&str| *word == "create" || self.verbs.contains(word);
-        // `restic backup --tag check` and `borgmatic prune create` make one; `restic forget --tag backup` does not.
-        let before_verb =
-            words.iter().position(is_verb).map_or(words.len(), |verb| if self.verbs.is_empty() { 0 } else { verb });
+        // `restic backup --tag check` and `borgmatic prune create` make one;
+        // `restic forget --tag backup` does not.
+        let before_verb = words.iter().position(is_verb).map_or(words.len(), |verb| {
+            if self.verbs.is_empty() { 0 } else { verb }
+        });
         let is_against = |(place, word): (usize, &&str)| {
             let counts = word.starts_with('-') || place < before_verb;
-            counts && NEVER.split(' ').chain(self.unless.split_whitespace()).any(|known| known == *word)
+            counts
+                && NEVER
+                    .split(' ')
+                    .chain(self.unless.split_whitespace())
+                    .any(|known| known == *word)
         };
         let is_meant = match self.name {
             "tar" => is_backup_of_tar(&words),
@@ -122,16 +160,26 @@ impl Program {
     }
 }
 
-/// Whether tar creates an archive, and not one of old logs or that which dpkg makes of its own files.
+/// Whether tar creates an archive, and not one of old logs or that which dpkg makes of its own
+/// files.
 fn is_backup_of_tar(words: &[&str]) -> bool {
     let creates = |(place, word): (usize, &&str)| {
         let letters = word.strip_prefix('-').or((place == 0).then_some(word));
         let is_options = |letters: &str| letters.bytes().all(|byte| byte.is_ascii_alphabetic());
-        *word == "--create" || letters.is_some_and(|letters| is_options(letters) && letters.contains('c'))
+        *word == "--create"
+            || letters.is_some_and(|letters| is_options(letters) && letters.contains('c'))
     };
-    let is_of_logs = words.last().is_some_and(|last| last.starts_with("/var/log"))
-        && words.iter().filter(|word| word.starts_with('/') && !word.starts_with("/var/log")).count() <= 1;
-    words.iter().enumerate().any(creates) && !is_of_logs && !words.iter().any(|word| word.contains("alternatives.tar"))
+    let is_of_logs = words
+        .last()
+        .is_some_and(|last| last.starts_with("/var/log"))
+        && words
+            .iter()
+            .filter(|word| word.starts_with('/') && !word.starts_with("/var/log"))
+            .count()
+            <= 1;
+    words.iter().enumerate().any(creates)
+        && !is_of_logs
+        && !words.iter().any(|word| word.contains("alternatives.tar"))
 }
 
 /// Whether an address is that of a public mirror.
@@ -140,5 +188,7 @@ fn is_public(word: &str) -> bool {
         .strip_prefix("rsync://")
         .and_then(|rest| rest.split('/').next())
         .or(word.split_once("::").map(|both| both.0));
-    host.is_some_and(|host| host.starts_with("ftp.") || host.starts_with("archive.") || host.starts_with("mirror"))
+    host.is_some_and(|host| {
+        host.starts_with("ftp.") || host.starts_with("archive.") || host.starts_with("mirror")
+    })
 }

@@ -1,4 +1,5 @@
-//! The manifest of a snapshot (kopia's `snapshot/manifest.go`; its numbers are counted in `snapshot/upload/upload.go`).
+//! The manifest of a snapshot (kopia's `snapshot/manifest.go`; its numbers are counted in
+//! `snapshot/upload/upload.go`).
 
 use jiff::Timestamp;
 use serde::Deserialize;
@@ -76,7 +77,11 @@ impl Snapshot {
             _ => Outcome::Partial,
         };
         let files = self.summary().and_then(|summary| summary.files);
-        let files = files.unwrap_or(self.stats.file_count.saturating_add(self.stats.cached_files));
+        let files = files.unwrap_or(
+            self.stats
+                .file_count
+                .saturating_add(self.stats.cached_files),
+        );
         // What an interrupted snapshot has counted says nothing about the folder.
         let whole = |count| self.incomplete.is_empty().then_some(count);
         Backup {
@@ -96,18 +101,29 @@ impl Snapshot {
             Some(Unread { path, error }) => format!("kopia could not read {path}: {error}"),
             None => return None,
         };
-        Some(text.chars().filter(|letter| !letter.is_control()).take(LONGEST_TEXT).collect())
+        Some(
+            text.chars()
+                .filter(|letter| !letter.is_control())
+                .take(LONGEST_TEXT)
+                .collect(),
+        )
     }
 
-    /// The control user may not read policies, and `.kopiaignore` is in no policy. A snapshot counts what rules left out, but not the
-    /// file systems that it did not enter.
+    /// The control user may not read policies, and `.kopiaignore` is in no policy. A snapshot
+    /// counts what rules left out, but not the file systems that it did not enter.
     pub(super) fn folders(&self, host: &str, path: &str) -> Folders {
-        let has_unnamed =
-            [self.stats.excluded_file_count, self.stats.excluded_dir_count] != [Some(0); 2] || self.errors().1 > 0;
+        let has_unnamed = [
+            self.stats.excluded_file_count,
+            self.stats.excluded_dir_count,
+        ] != [Some(0); 2]
+            || self.errors().1 > 0;
         Folders {
             host: host.to_owned(),
             paths: vec![path.to_owned()],
-            excludes: Excludes { patterns: Vec::new(), has_unnamed },
+            excludes: Excludes {
+                patterns: Vec::new(),
+                has_unnamed,
+            },
             crosses_mounts: None,
             size: Some(self.size()),
         }
@@ -118,13 +134,20 @@ impl Snapshot {
     }
 
     fn size(&self) -> u64 {
-        self.summary().and_then(|summary| summary.size).unwrap_or(self.stats.total_size)
+        self.summary()
+            .and_then(|summary| summary.size)
+            .unwrap_or(self.stats.total_size)
     }
 
-    /// Files and folders that could not be read: those that count as errors, and those that the policy ignores.
+    /// Files and folders that could not be read: those that count as errors, and those that the
+    /// policy ignores.
     fn errors(&self) -> (u64, u64) {
-        let (failed, ignored) =
-            self.summary().map_or((0, 0), |summary| (summary.num_failed, summary.num_ignored_errors));
-        (failed.max(self.stats.error_count), ignored.max(self.stats.ignored_error_count))
+        let (failed, ignored) = self.summary().map_or((0, 0), |summary| {
+            (summary.num_failed, summary.num_ignored_errors)
+        });
+        (
+            failed.max(self.stats.error_count),
+            ignored.max(self.stats.ignored_error_count),
+        )
     }
 }

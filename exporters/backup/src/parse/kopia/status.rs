@@ -1,4 +1,5 @@
-//! What a kopia server says of its repository (`GET /api/v1/control/status`; `handleRepoStatus` in kopia's `internal/server`).
+//! What a kopia server says of its repository (`GET /api/v1/control/status`; `handleRepoStatus` in
+//! kopia's `internal/server`).
 
 use serde::Deserialize;
 
@@ -29,11 +30,20 @@ impl Status {
     /// Where the repository is.
     #[must_use]
     pub fn repository(&self) -> Repository<'_> {
-        let after = |kind: &str| self.description.strip_prefix("Repository in ")?.strip_prefix(kind);
-        let server =
-            |kind| after(kind).and_then(|rest| rest.split(' ').next()).map_or(Repository::Unknown, Repository::Server);
+        let after = |kind: &str| {
+            self.description
+                .strip_prefix("Repository in ")?
+                .strip_prefix(kind)
+        };
+        let server = |kind| {
+            after(kind)
+                .and_then(|rest| rest.split(' ').next())
+                .map_or(Repository::Unknown, Repository::Server)
+        };
         match self.storage.as_str() {
-            "filesystem" => Repository::Folder(after("Filesystem: ").filter(|path| path.starts_with('/'))),
+            "filesystem" => {
+                Repository::Folder(after("Filesystem: ").filter(|path| path.starts_with('/')))
+            }
             "s3" => server("S3: "),
             "sftp" => server("SFTP "),
             "webdav" => server("WebDAV: "),

@@ -1,4 +1,5 @@
-//! PersistentVolumeClaims and the PersistentVolumes that hold their data (core/v1, checked with Kubernetes 1.34).
+//! PersistentVolumeClaims and the PersistentVolumes that hold their data (core/v1, checked with
+//! Kubernetes 1.34).
 //!
 //! | who made the volume | its source | its node |
 //! |---|---|---|
@@ -16,10 +17,17 @@ use crate::model::original::{Claim, Volume};
 
 /// The values of the annotation `gjallarhorn/backup` that say that no backup is needed.
 const SCRATCH: [&str; 5] = ["none", "no", "false", "off", "scratch"];
-/// The claims of these are deleted with them: ephemeral volumes, and those from which Velero copies a snapshot.
+/// The claims of these are deleted with them: ephemeral volumes, and those from which Velero copies
+/// a snapshot.
 const SHORT_LIVED: [&str; 2] = ["Pod", "DataUpload"];
-/// Labels and fields whose value is the name of a node. `openebs.io/nodeid` is that unless somebody has set it.
-const NODE_KEYS: [&str; 4] = ["kubernetes.io/hostname", "metadata.name", "openebs.io/nodename", "openebs.io/nodeid"];
+/// Labels and fields whose value is the name of a node. `openebs.io/nodeid` is that unless somebody
+/// has set it.
+const NODE_KEYS: [&str; 4] = [
+    "kubernetes.io/hostname",
+    "metadata.name",
+    "openebs.io/nodename",
+    "openebs.io/nodeid",
+];
 /// Drivers that store snapshots in an object store, always or if the VolumeSnapshotClass says so.
 const SNAPSHOTS_ELSEWHERE: [&str; 6] = [
     "driver.longhorn.io",
@@ -143,8 +151,10 @@ struct Requirement {
 /// The claims that have a volume, with where its data is.
 #[must_use]
 pub fn bound(claims: &[PersistentVolumeClaim], volumes: &[PersistentVolume]) -> Vec<Claim> {
-    let volumes: HashMap<&str, &PersistentVolume> =
-        volumes.iter().map(|volume| (volume.metadata.name.as_str(), volume)).collect();
+    let volumes: HashMap<&str, &PersistentVolume> = volumes
+        .iter()
+        .map(|volume| (volume.metadata.name.as_str(), volume))
+        .collect();
     let join = |claim: &PersistentVolumeClaim| {
         let volume = volumes.get(claim.spec.volume_name.as_str()).copied();
         let volume = volume.filter(|volume| volume.is_for(&claim.metadata));
@@ -153,16 +163,25 @@ pub fn bound(claims: &[PersistentVolumeClaim], volumes: &[PersistentVolume]) -> 
     claims.iter().filter_map(join).collect()
 }
 
-/// The names of these claims, `namespace/name`. `None` if there is none: a cluster that is being restored has none yet, and nobody has
-/// deleted them.
+/// The names of these claims, `namespace/name`. `None` if there is none: a cluster that is being
+/// restored has none yet, and nobody has deleted them.
 pub(super) fn names(claims: &[PersistentVolumeClaim]) -> Option<BTreeSet<String>> {
-    (!claims.is_empty()).then(|| claims.iter().map(|claim| claim.metadata.full_name()).collect())
+    (!claims.is_empty()).then(|| {
+        claims
+            .iter()
+            .map(|claim| claim.metadata.full_name())
+            .collect()
+    })
 }
 
 impl PersistentVolumeClaim {
     /// Whether its driver can keep a snapshot on other disks than the volume.
     pub(super) fn may_have_snapshots_elsewhere(&self) -> bool {
-        self.metadata.annotations.provisioner.as_deref().is_some_and(|driver| SNAPSHOTS_ELSEWHERE.contains(&driver))
+        self.metadata
+            .annotations
+            .provisioner
+            .as_deref()
+            .is_some_and(|driver| SNAPSHOTS_ELSEWHERE.contains(&driver))
     }
 
     /// Whether it says itself that it needs no backup.
@@ -171,17 +190,35 @@ impl PersistentVolumeClaim {
     }
 
     fn with(&self, volume: Option<&PersistentVolume>) -> Claim {
-        let Metadata { uid, creation_timestamp, owner_references, annotations, .. } = &self.metadata;
+        let Metadata {
+            uid,
+            creation_timestamp,
+            owner_references,
+            annotations,
+            ..
+        } = &self.metadata;
         // What the claim says wins.
-        let word = annotations.backup.as_ref().or_else(|| volume?.metadata.annotations.backup.as_ref());
-        let is_marked = word.is_some_and(|word| SCRATCH.iter().any(|known| word.trim().eq_ignore_ascii_case(known)));
+        let word = annotations
+            .backup
+            .as_ref()
+            .or_else(|| volume?.metadata.annotations.backup.as_ref());
+        let is_marked = word.is_some_and(|word| {
+            SCRATCH
+                .iter()
+                .any(|known| word.trim().eq_ignore_ascii_case(known))
+        });
         Claim {
             name: self.metadata.full_name(),
             uid: uid.clone(),
             created: *creation_timestamp,
-            is_scratch: is_marked || owner_references.iter().any(|owner| SHORT_LIVED.contains(&owner.kind.as_str())),
+            is_scratch: is_marked
+                || owner_references
+                    .iter()
+                    .any(|owner| SHORT_LIVED.contains(&owner.kind.as_str())),
             node: volume.and_then(|volume| volume.spec.node(annotations.selected_node.as_deref())),
-            volume: volume.and_then(|volume| volume.spec.place()).unwrap_or_default(),
+            volume: volume
+                .and_then(|volume| volume.spec.place())
+                .unwrap_or_default(),
         }
     }
 }
@@ -189,16 +226,31 @@ impl PersistentVolumeClaim {
 impl PersistentVolume {
     /// A claim can name a volume that another one has.
     fn is_for(&self, claim: &Metadata) -> bool {
-        self.spec.claim_ref.as_ref().is_none_or(|own| own.name == claim.name && own.namespace == claim.namespace)
+        self.spec
+            .claim_ref
+            .as_ref()
+            .is_none_or(|own| own.name == claim.name && own.namespace == claim.namespace)
     }
 }
 
 impl VolumeSpec {
     fn place(&self) -> Option<Volume> {
-        let host_path = self.host_path.as_ref().map(|folder| Volume::HostPath(folder.path.clone()));
-        let local = self.local.as_ref().map(|folder| Volume::Local(folder.path.clone()));
-        let nfs = self.nfs.as_ref().map(|nfs| Volume::Nfs { server: nfs.server.clone(), path: nfs.path.clone() });
-        host_path.or(local).or(nfs).or_else(|| self.csi.as_ref()?.place())
+        let host_path = self
+            .host_path
+            .as_ref()
+            .map(|folder| Volume::HostPath(folder.path.clone()));
+        let local = self
+            .local
+            .as_ref()
+            .map(|folder| Volume::Local(folder.path.clone()));
+        let nfs = self.nfs.as_ref().map(|nfs| Volume::Nfs {
+            server: nfs.server.clone(),
+            path: nfs.path.clone(),
+        });
+        host_path
+            .or(local)
+            .or(nfs)
+            .or_else(|| self.csi.as_ref()?.place())
     }
 
     /// `selected` is the node for which the volume was made.
@@ -218,21 +270,43 @@ impl VolumeSpec {
 impl Term {
     fn nodes(&self) -> impl Iterator<Item = &str> {
         let all = || self.match_expressions.iter().chain(&self.match_fields);
-        let named = NODE_KEYS.iter().find_map(|key| all().find(|one| one.key == *key && one.operator == "In"));
-        named.into_iter().flat_map(|requirement| &requirement.values).map(String::as_str)
+        let named = NODE_KEYS
+            .iter()
+            .find_map(|key| all().find(|one| one.key == *key && one.operator == "In"));
+        named
+            .into_iter()
+            .flat_map(|requirement| &requirement.values)
+            .map(String::as_str)
     }
 }
 
 impl Csi {
     fn place(&self) -> Option<Volume> {
-        let Attributes { pool, server, share, subdir, sub_dir } = &self.volume_attributes;
+        let Attributes {
+            pool,
+            server,
+            share,
+            subdir,
+            sub_dir,
+        } = &self.volume_attributes;
         match self.driver.as_str() {
-            "zfs.csi.openebs.io" => Some(Volume::Dataset(format!("{}/{}", pool.as_ref()?, self.volume_handle))),
+            "zfs.csi.openebs.io" => Some(Volume::Dataset(format!(
+                "{}/{}",
+                pool.as_ref()?,
+                self.volume_handle
+            ))),
             "nfs.csi.k8s.io" => {
-                let folders = [share.as_ref()?].into_iter().chain(subdir.as_ref().or(sub_dir.as_ref()));
-                let names: Vec<&str> =
-                    folders.flat_map(|path| path.split('/')).filter(|name| !name.is_empty()).collect();
-                Some(Volume::Nfs { server: server.clone()?, path: format!("/{}", names.join("/")) })
+                let folders = [share.as_ref()?]
+                    .into_iter()
+                    .chain(subdir.as_ref().or(sub_dir.as_ref()));
+                let names: Vec<&str> = folders
+                    .flat_map(|path| path.split('/'))
+                    .filter(|name| !name.is_empty())
+                    .collect();
+                Some(Volume::Nfs {
+                    server: server.clone()?,
+                    path: format!("/{}", names.join("/")),
+                })
             }
             _ => None,
         }

@@ -1,7 +1,8 @@
-//! What CronJobs and their Jobs say of the backups that they make (batch/v1, checked with Kubernetes 1.32 and 1.33).
+//! What CronJobs and their Jobs say of the backups that they make (batch/v1, checked with
+//! Kubernetes 1.32 and 1.33).
 //!
-//! A CronJob names its last success and not its last failure, so the Jobs that it left behind are read too: by default the last three
-//! that succeeded and the last one that failed.
+//! A CronJob names its last success and not its last failure, so the Jobs that it left behind are
+//! read too: by default the last three that succeeded and the last one that failed.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -103,7 +104,8 @@ struct Condition {
     message: Option<String>,
 }
 
-/// One item for each CronJob, `namespace/name`. `zone` is that of the clock that starts the Jobs, for CronJobs that name none.
+/// One item for each CronJob, `namespace/name`. `zone` is that of the clock that starts the Jobs,
+/// for CronJobs that name none.
 #[must_use]
 pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
     let mut owned: HashMap<&str, Vec<&Job>> = HashMap::new();
@@ -112,17 +114,34 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
             owned.entry(&owner.uid).or_default().push(job);
         }
     }
-    let mut reading = Reading { gone: Gone::Removed { except: BTreeSet::new() }, ..Reading::default() };
+    let mut reading = Reading {
+        gone: Gone::Removed {
+            except: BTreeSet::new(),
+        },
+        ..Reading::default()
+    };
     for cronjob in cronjobs {
         let name = cronjob.metadata.full_name();
         let schedule = cronjob.schedule(zone).map_err(|error| {
-            reading.leave_out(FailureKind::Malformed, format!("the times of the CronJob {name}: {error}"));
+            reading.leave_out(
+                FailureKind::Malformed,
+                format!("the times of the CronJob {name}: {error}"),
+            );
         });
         if schedule == Ok(Schedule::Unscheduled) {
-            reading.notes.push(format!("No day matches the times of the CronJob {name}: `{}`.", cronjob.spec.schedule));
+            reading.notes.push(format!(
+                "No day matches the times of the CronJob {name}: `{}`.",
+                cronjob.spec.schedule
+            ));
         }
-        let jobs = owned.get(cronjob.metadata.uid.as_str()).map_or(&[][..], Vec::as_slice);
-        let item = Item { schedule: schedule.ok(), paused: cronjob.spec.suspend, ..cronjob.item(jobs) };
+        let jobs = owned
+            .get(cronjob.metadata.uid.as_str())
+            .map_or(&[][..], Vec::as_slice);
+        let item = Item {
+            schedule: schedule.ok(),
+            paused: cronjob.spec.suspend,
+            ..cronjob.item(jobs)
+        };
         reading.items.insert(name, item);
     }
     reading
@@ -130,7 +149,11 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
 
 impl CronJob {
     fn schedule(&self, zone: &TimeZone) -> Result<Schedule, ScheduleError> {
-        let zone = self.spec.time_zone.as_deref().map_or_else(|| Ok(zone.clone()), time_zone)?;
+        let zone = self
+            .spec
+            .time_zone
+            .as_deref()
+            .map_or_else(|| Ok(zone.clone()), time_zone)?;
         Schedule::of_kubernetes(&self.spec.schedule, &zone)
     }
 
@@ -142,32 +165,62 @@ impl CronJob {
         {
             backups.push(Backup::new(last, Outcome::Ok));
         }
-        let running_since =
-            jobs.iter().filter(|job| job.ended().is_none()).filter_map(|job| job.status.start_time).min();
-        let problem = jobs.iter().max_by_key(|job| job.ended().map(|run| run.finished)).and_then(|job| job.problem());
-        Item { backups, running_since, problem, is_runs: true, ..Item::default() }
+        let running_since = jobs
+            .iter()
+            .filter(|job| job.ended().is_none())
+            .filter_map(|job| job.status.start_time)
+            .min();
+        let problem = jobs
+            .iter()
+            .max_by_key(|job| job.ended().map(|run| run.finished))
+            .and_then(|job| job.problem());
+        Item {
+            backups,
+            running_since,
+            problem,
+            is_runs: true,
+            ..Item::default()
+        }
     }
 }
 
 impl Job {
     /// Why it failed.
     fn problem(&self) -> Option<String> {
-        let failed = self.status.conditions.iter().find(|one| one.r#type == "Failed" && one.status == "True")?;
-        Some(format!("Job {}: {}", self.metadata.name, short(failed.message.as_ref()?)))
+        let failed = self
+            .status
+            .conditions
+            .iter()
+            .find(|one| one.r#type == "Failed" && one.status == "True")?;
+        Some(format!(
+            "Job {}: {}",
+            self.metadata.name,
+            short(failed.message.as_ref()?)
+        ))
     }
 
     /// `None` while it is waiting, running, or trying again.
     fn ended(&self) -> Option<Backup> {
-        let JobStatus { start_time, completion_time, conditions } = &self.status;
-        let ended = conditions.iter().filter(|condition| condition.status == "True").find_map(|condition| {
-            let finished = completion_time.or(condition.last_transition_time)?;
-            match condition.r#type.as_str() {
-                "Complete" => Some(Backup::new(finished, Outcome::Ok)),
-                "Failed" => Some(Backup::new(finished, Outcome::Failed)),
-                _ => None,
-            }
-        });
-        ended.map(|backup| Backup { started: *start_time, ..backup })
+        let JobStatus {
+            start_time,
+            completion_time,
+            conditions,
+        } = &self.status;
+        let ended = conditions
+            .iter()
+            .filter(|condition| condition.status == "True")
+            .find_map(|condition| {
+                let finished = completion_time.or(condition.last_transition_time)?;
+                match condition.r#type.as_str() {
+                    "Complete" => Some(Backup::new(finished, Outcome::Ok)),
+                    "Failed" => Some(Backup::new(finished, Outcome::Failed)),
+                    _ => None,
+                }
+            });
+        ended.map(|backup| Backup {
+            started: *start_time,
+            ..backup
+        })
     }
 }
 

@@ -1,7 +1,7 @@
 //! The kubeconfig: where the API server is, and as whom it is asked.
 //!
-//! Only the current context counts. What cannot be done here (starting a program to log in, a proxy, an unverified server) is
-//! refused by name.
+//! Only the current context counts. What cannot be done here (starting a program to log in, a
+//! proxy, an unverified server) is refused by name.
 
 use std::fmt::Display;
 
@@ -110,26 +110,53 @@ pub fn parse(text: &str) -> Result<Cluster, String> {
     })?;
     let name = &file.current_context;
     if name.is_empty() {
-        return Err("it has no current context; set one with `kubectl config use-context NAME`".to_owned());
+        return Err(
+            "it has no current context; set one with `kubectl config use-context NAME`".to_owned(),
+        );
     }
-    let context = file.contexts.into_iter().find(|context| context.name == *name);
+    let context = file
+        .contexts
+        .into_iter()
+        .find(|context| context.name == *name);
     let Context { cluster, user } = context.ok_or_else(|| missing("context", name))?.context;
-    let server = file.clusters.into_iter().find(|server| server.name == cluster);
+    let server = file
+        .clusters
+        .into_iter()
+        .find(|server| server.name == cluster);
     let server = server.ok_or_else(|| missing("cluster", &cluster))?.cluster;
     // A context without a user is one that logs in as nobody, such as that of `kubectl proxy`.
-    let known = file.users.into_iter().find(|known| known.name == user).map(|known| known.user);
-    let user = if user.is_empty() { User::default() } else { known.ok_or_else(|| missing("user", &user))? };
+    let known = file
+        .users
+        .into_iter()
+        .find(|known| known.name == user)
+        .map(|known| known.user);
+    let user = if user.is_empty() {
+        User::default()
+    } else {
+        known.ok_or_else(|| missing("user", &user))?
+    };
     supported(&server, &user)?;
     let certificate = text_of(user.client_certificate_data, user.client_certificate)?;
     let key = text_of(user.client_key_data, user.client_key)?;
     Ok(Cluster {
-        authority: text_of(server.certificate_authority_data, server.certificate_authority)?,
+        authority: text_of(
+            server.certificate_authority_data,
+            server.certificate_authority,
+        )?,
         server: server.server,
-        token: user.token_file.map(Text::File).or(user.token.map(|token| Text::Here(Secret::new(token)))),
+        token: user
+            .token_file
+            .map(Text::File)
+            .or(user.token.map(|token| Text::Here(Secret::new(token)))),
         identity: match (certificate, key) {
             (Some(certificate), Some(key)) => Some((certificate, key)),
             (None, None) => None,
-            _ => return Err("it has a client certificate without its key, or a key without its certificate".to_owned()),
+            _ => {
+                return Err(
+                    "it has a client certificate without its key, or a key without its certificate"
+                        .to_owned(),
+                );
+            }
         },
     })
 }
@@ -141,9 +168,21 @@ fn missing(what: &str, name: impl Display) -> String {
 fn supported(server: &Server, user: &User) -> Result<(), String> {
     let instead = "use a token or a client certificate";
     for (is_used, key, way_out) in [
-        (server.insecure_skip_tls_verify, "insecure-skip-tls-verify", "name the certificate-authority"),
-        (server.tls_server_name.is_some(), "tls-server-name", "use an address that the server's certificate names"),
-        (server.proxy_url.is_some(), "proxy-url", "name the API server itself"),
+        (
+            server.insecure_skip_tls_verify,
+            "insecure-skip-tls-verify",
+            "name the certificate-authority",
+        ),
+        (
+            server.tls_server_name.is_some(),
+            "tls-server-name",
+            "use an address that the server's certificate names",
+        ),
+        (
+            server.proxy_url.is_some(),
+            "proxy-url",
+            "name the API server itself",
+        ),
         (user.exec.is_some(), "exec", instead),
         (user.auth_provider.is_some(), "auth-provider", instead),
         (user.username.is_some(), "username", instead),
@@ -157,7 +196,9 @@ fn supported(server: &Server, user: &User) -> Result<(), String> {
 
 /// What is written in the kubeconfig (as base64) counts more than a file, as for kubectl.
 fn text_of(data: Option<String>, file: Option<String>) -> Result<Option<Text>, String> {
-    let Some(data) = data else { return Ok(file.map(Text::File)) };
+    let Some(data) = data else {
+        return Ok(file.map(Text::File));
+    };
     let bytes = BASE64_STANDARD.decode(data.trim()).ok();
     let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
     text.map(|text| Some(Text::Here(Secret::new(text))))
@@ -168,7 +209,8 @@ fn text_of(data: Option<String>, file: Option<String>) -> Result<Option<Text>, S
 mod tests {
     use super::*;
 
-    /// The form of `/var/snap/microk8s/current/credentials/client.config` (MicroK8s 1.32), with other contents.
+    /// The form of `/var/snap/microk8s/current/credentials/client.config` (MicroK8s 1.32), with
+    /// other contents.
     const MICROK8S: &str = "apiVersion: v1
 clusters:
 - cluster:
@@ -204,13 +246,19 @@ users:
 
     #[test]
     fn texts_may_stand_in_files() {
-        let text = MICROK8S.replace("-data: Q0E=", ": ca.crt").replace("-data: Q0VSVA==", ": client.crt");
+        let text = MICROK8S
+            .replace("-data: Q0E=", ": ca.crt")
+            .replace("-data: Q0VSVA==", ": client.crt");
         let cluster = parse(&text).unwrap();
         let file = |path: &str| Some(Text::File(path.to_owned()));
-        assert_eq!((cluster.authority, cluster.identity), (file("ca.crt"), file("client.crt").zip(here("KEY"))));
+        assert_eq!(
+            (cluster.authority, cluster.identity),
+            (file("ca.crt"), file("client.crt").zip(here("KEY")))
+        );
         let with_token = |token: &str| {
-            let text =
-                MICROK8S.replace("    client-certificate-data: Q0VSVA==\n", "").replace("client-key-data: S0VZ", token);
+            let text = MICROK8S
+                .replace("    client-certificate-data: Q0VSVA==\n", "")
+                .replace("client-key-data: S0VZ", token);
             parse(&text).unwrap().token
         };
         assert_eq!(with_token("token: abc"), here("abc"));
@@ -221,20 +269,43 @@ users:
     fn what_cannot_be_done_is_refused_by_name() {
         for (from, to, error) in [
             ("current-context: microk8s\n", "", "no current context"),
-            ("cluster: microk8s-cluster", "cluster: other", "the cluster `other` that"),
+            (
+                "cluster: microk8s-cluster",
+                "cluster: other",
+                "the cluster `other` that",
+            ),
             ("user: admin\n", "user: other\n", "the user `other` that"),
             ("    client-key-data: S0VZ", "", "without its key"),
-            ("client-key-data: S0VZ", "exec: {command: aws}", "`exec` is not supported; use a token"),
-            ("client-key-data: S0VZ", "username: admin", "`username` is not supported; use a token"),
-            ("server: https", "insecure-skip-tls-verify: true\n    server: https", "name the certificate-authority"),
-            ("server: https", "proxy-url: http://x\n    server: https", "`proxy-url` is not supported"),
+            (
+                "client-key-data: S0VZ",
+                "exec: {command: aws}",
+                "`exec` is not supported; use a token",
+            ),
+            (
+                "client-key-data: S0VZ",
+                "username: admin",
+                "`username` is not supported; use a token",
+            ),
+            (
+                "server: https",
+                "insecure-skip-tls-verify: true\n    server: https",
+                "name the certificate-authority",
+            ),
+            (
+                "server: https",
+                "proxy-url: http://x\n    server: https",
+                "`proxy-url` is not supported",
+            ),
             ("S0VZ", "S0VZ*SECRET", "is not base64"),
             ("client-key-data: S0VZ", "token: [SECRET]", "line 1"),
         ] {
             let text = MICROK8S.replace(from, to);
             assert_ne!(text, MICROK8S, "{from}");
             let refused = parse(&text).unwrap_err();
-            assert!(refused.contains(error) && !refused.contains("SECRET"), "{to}: {refused}");
+            assert!(
+                refused.contains(error) && !refused.contains("SECRET"),
+                "{to}: {refused}"
+            );
         }
     }
 }

@@ -1,6 +1,7 @@
 //! What the API of Kubernetes answers: a page of a list, or a refusal.
 //!
-//! The structs hold the fields that are used and no others: an object of a few kilobytes becomes a few hundred bytes.
+//! The structs hold the fields that are used and no others: an object of a few kilobytes becomes a
+//! few hundred bytes.
 
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
@@ -125,7 +126,8 @@ pub fn page<T: DeserializeOwned>(bytes: &[u8]) -> Result<Page<T>, serde_json::Er
     serde_json::from_slice(bytes)
 }
 
-/// Why the API server refused a request, in its own words, if the answer holds them (an object of the kind `Status`).
+/// Why the API server refused a request, in its own words, if the answer holds them (an object of
+/// the kind `Status`).
 #[must_use]
 pub fn refusal(bytes: &[u8]) -> Option<String> {
     #[derive(Deserialize)]
@@ -138,11 +140,17 @@ pub fn refusal(bytes: &[u8]) -> Option<String> {
 
 /// The beginning of a message, in one line.
 fn short(message: &str) -> String {
-    message.chars().take(MESSAGE_CHARACTERS).map(|letter| if letter.is_control() { ' ' } else { letter }).collect()
+    message
+        .chars()
+        .take(MESSAGE_CHARACTERS)
+        .map(|letter| if letter.is_control() { ' ' } else { letter })
+        .collect()
 }
 
 /// Go writes a list that was never filled as `null`.
-fn null_as_empty<'de, D: Deserializer<'de>, T: Deserialize<'de>>(input: D) -> Result<Vec<T>, D::Error> {
+fn null_as_empty<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    input: D,
+) -> Result<Vec<T>, D::Error> {
     Option::deserialize(input).map(Option::unwrap_or_default)
 }
 
@@ -152,22 +160,44 @@ mod tests {
 
     #[test]
     fn only_a_list_is_a_list() {
-        let count = |text: &str| page::<Metadata>(text.as_bytes()).map(|page| page.items.len()).ok();
+        let count = |text: &str| {
+            page::<Metadata>(text.as_bytes())
+                .map(|page| page.items.len())
+                .ok()
+        };
         let object = r#"{"name": "a", "uid": "1", "creationTimestamp": "2026-11-24T06:57:02Z", "labels": {}}"#;
-        assert_eq!(count(&format!(r#"{{"kind": "List", "items": [{object}, {object}]}}"#)), Some(2));
-        assert_eq!(count(r#"{"metadata": {"resourceVersion": "7"}, "items": null}"#), Some(0));
-        for text in
-            ["", "{}", r#"{"kind": "Status", "message": "no"}"#, r#"{"items": [{"name": "a"}]}"#, r#"{"items": ["#]
-        {
+        assert_eq!(
+            count(&format!(
+                r#"{{"kind": "List", "items": [{object}, {object}]}}"#
+            )),
+            Some(2)
+        );
+        assert_eq!(
+            count(r#"{"metadata": {"resourceVersion": "7"}, "items": null}"#),
+            Some(0)
+        );
+        for text in [
+            "",
+            "{}",
+            r#"{"kind": "Status", "message": "no"}"#,
+            r#"{"items": [{"name": "a"}]}"#,
+            r#"{"items": ["#,
+        ] {
             assert_eq!(count(text), None, "{text}");
         }
     }
 
     #[test]
     fn the_reason_of_a_refusal_is_kept_short() {
-        assert_eq!(refusal(br#"{"kind": "Status", "message": "no", "code": 403}"#).as_deref(), Some("no"));
+        assert_eq!(
+            refusal(br#"{"kind": "Status", "message": "no", "code": 403}"#).as_deref(),
+            Some("no")
+        );
         assert_eq!(refusal(b"<html>"), None);
         let long = format!(r#"{{"message": "{}"}}"#, "ü".repeat(1000));
-        assert_eq!(refusal(long.as_bytes()).map(|message| message.chars().count()), Some(MESSAGE_CHARACTERS));
+        assert_eq!(
+            refusal(long.as_bytes()).map(|message| message.chars().count()),
+            Some(MESSAGE_CHARACTERS)
+        );
     }
 }

@@ -1,9 +1,12 @@
-//! What the objects of Velero say of its backups (velero.io/v1 and v2alpha1, checked with Velero 1.18.3).
+//! What the objects of Velero say of its backups (velero.io/v1 and v2alpha1, checked with Velero
+//! 1.18.3).
 //!
-//! - A Schedule whose `lastBackup` advances says only that backups are started: all of them may fail validation.
-//! - A Backup can be Completed while the data of a volume is missing. The PodVolumeBackups (copied from the pod) and DataUploads
-//!   (copied from a snapshot) that belong to it tell.
-//! - A Backup that has expired counts until Velero deletes it, within the hour: whether it has expired depends on the clock.
+//! - A Schedule whose `lastBackup` advances says only that backups are started: all of them may
+//!   fail validation.
+//! - A Backup can be Completed while the data of a volume is missing. The PodVolumeBackups (copied
+//!   from the pod) and DataUploads (copied from a snapshot) that belong to it tell.
+//! - A Backup that has expired counts until Velero deletes it, within the hour: whether it has
+//!   expired depends on the clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -84,16 +87,29 @@ impl Installation {
     /// The same, and what is known of each volume.
     pub(crate) fn by_volume(&self, claims: &[PersistentVolumeClaim]) -> (Reading, Volumes) {
         let newest = self.backups.iter().max_by_key(|backup| backup.started());
-        let storage = location::storage(&self.locations, newest.map_or("", |backup| &backup.spec.storage_location));
-        let mut volumes = Volumes { storage: Some(storage), ..Volumes::default() };
-        let mut reading = Reading { gone: Gone::Removed { except: BTreeSet::new() }, ..Reading::default() };
+        let storage = location::storage(
+            &self.locations,
+            newest.map_or("", |backup| &backup.spec.storage_location),
+        );
+        let mut volumes = Volumes {
+            storage: Some(storage),
+            ..Volumes::default()
+        };
+        let mut reading = Reading {
+            gone: Gone::Removed {
+                except: BTreeSet::new(),
+            },
+            ..Reading::default()
+        };
         for schedule in &self.schedules {
             let item = schedule.item(&mut reading);
             reading.items.insert(schedule.metadata.name.clone(), item);
         }
         let ended = self.ended(&mut reading);
-        let histories: Vec<(&str, History<'_>)> =
-            ended.iter().map(|(name, runs)| (*name, History::of(runs, *name == BY_HAND))).collect();
+        let histories: Vec<(&str, History<'_>)> = ended
+            .iter()
+            .map(|(name, runs)| (*name, History::of(runs, *name == BY_HAND)))
+            .collect();
         for (name, history) in &histories {
             let item = reading.items.entry((*name).to_owned()).or_default();
             item.contents = copies::add(name, history, &self.locations, claims, &mut volumes);
@@ -104,15 +120,24 @@ impl Installation {
         let newest = || histories.iter().filter_map(|(_, history)| history.newest());
         let are_moved = newest().any(Run::has_uploads) && !newest().any(Run::has_snapshots);
         let snapshots = (!are_moved).then(|| SNAPSHOTS.to_owned());
-        let needed = claims.iter().filter(|claim| !claim.is_scratch()).map(|claim| claim.metadata.full_name());
+        let needed = claims
+            .iter()
+            .filter(|claim| !claim.is_scratch())
+            .map(|claim| claim.metadata.full_name());
         reading.originals = (!claims.is_empty()).then(|| needed.chain(snapshots).collect());
-        self.locations.iter().for_each(|location| location.add_to(&mut reading));
+        self.locations
+            .iter()
+            .for_each(|location| location.add_to(&mut reading));
         (reading, volumes)
     }
 
     /// The Backups that have ended, by item. Those that run are noted in their items.
     fn ended(&self, reading: &mut Reading) -> BTreeMap<&str, Vec<Run<'_>>> {
-        let starts: Vec<_> = self.backups.iter().map(|backup| (&backup.metadata, backup.started())).collect();
+        let starts: Vec<_> = self
+            .backups
+            .iter()
+            .map(|backup| (&backup.metadata, backup.started()))
+            .collect();
         let mut volumes = volume::by_backup(&self.volumes, &starts, reading);
         let mut ended: BTreeMap<&str, Vec<Run<'_>>> = BTreeMap::new();
         for (index, backup) in self.backups.iter().enumerate() {
@@ -121,11 +146,18 @@ impl Installation {
                 continue;
             };
             let schedule = backup.metadata.labels.velero_schedule.as_deref();
-            let name = schedule.filter(|name| reading.items.contains_key(*name)).unwrap_or(BY_HAND);
-            // Without any Schedule these are all backups that there are, and somebody relies on them.
+            let name = schedule
+                .filter(|name| reading.items.contains_key(*name))
+                .unwrap_or(BY_HAND);
+            // Without any Schedule these are all backups that there are, and somebody relies on
+            // them.
             let is_extra = !self.schedules.is_empty();
             let schedule = is_extra.then_some(model::Schedule::Unscheduled);
-            let item = reading.items.entry(name.to_owned()).or_insert(Item { schedule, is_extra, ..Item::default() });
+            let item = reading.items.entry(name.to_owned()).or_insert(Item {
+                schedule,
+                is_extra,
+                ..Item::default()
+            });
             match stage {
                 Stage::Ended(outcome) => {
                     ended
@@ -133,7 +165,13 @@ impl Installation {
                         .or_default()
                         .push(backup.run(outcome, volumes.remove(&index).unwrap_or_default()));
                 }
-                Stage::Running => item.running_since = item.running_since.into_iter().chain([backup.started()]).min(),
+                Stage::Running => {
+                    item.running_since = item
+                        .running_since
+                        .into_iter()
+                        .chain([backup.started()])
+                        .min()
+                }
                 Stage::Waiting | Stage::Deleting => {}
             }
         }
@@ -145,20 +183,35 @@ impl Schedule {
     fn item(&self, reading: &mut Reading) -> Item {
         let name = &self.metadata.name;
         // Velero reads them by the clock of its container, which is set to UTC.
-        let schedule = model::Schedule::of_kubernetes(&self.spec.schedule, &TimeZone::UTC).map_err(|error| {
-            reading.leave_out(FailureKind::Malformed, format!("the times of the Schedule {name}: {error}"));
-        });
+        let schedule =
+            model::Schedule::of_kubernetes(&self.spec.schedule, &TimeZone::UTC).map_err(|error| {
+                reading.leave_out(
+                    FailureKind::Malformed,
+                    format!("the times of the Schedule {name}: {error}"),
+                );
+            });
         if let Some(error) = self.status.validation_errors.iter().flatten().next() {
-            reading.notes.push(format!("Velero refuses the Schedule {name} and starts no backup: {}", short(error)));
+            reading.notes.push(format!(
+                "Velero refuses the Schedule {name} and starts no backup: {}",
+                short(error)
+            ));
         }
         if schedule == Ok(model::Schedule::Unscheduled) {
-            reading.notes.push(format!("No day matches the times of the Schedule {name}: `{}`.", self.spec.schedule));
+            reading.notes.push(format!(
+                "No day matches the times of the Schedule {name}: `{}`.",
+                self.spec.schedule
+            ));
         }
-        Item { schedule: schedule.ok(), paused: self.spec.paused, ..Item::default() }
+        Item {
+            schedule: schedule.ok(),
+            paused: self.spec.paused,
+            ..Item::default()
+        }
     }
 }
 
 fn unknown_phase(reading: &mut Reading, what: &str, Metadata { name, .. }: &Metadata, phase: &str) {
-    let reason = format!("the {what} {name} has the phase `{phase}`, which this version does not know");
+    let reason =
+        format!("the {what} {name} has the phase `{phase}`, which this version does not know");
     reading.leave_out(FailureKind::Unsupported, reason);
 }

@@ -1,4 +1,5 @@
-//! What VolumeSnapshots say of the volumes that they were taken of (snapshot.storage.k8s.io/v1, checked with external-snapshotter 8.7).
+//! What VolumeSnapshots say of the volumes that they were taken of (snapshot.storage.k8s.io/v1,
+//! checked with external-snapshotter 8.7).
 
 use std::collections::BTreeMap;
 
@@ -56,19 +57,32 @@ pub fn reading(snapshots: &[VolumeSnapshot]) -> Reading {
 pub fn reading_with(snapshots: &[VolumeSnapshot], claims: &[PersistentVolumeClaim]) -> Reading {
     let mut by_claim: BTreeMap<String, Vec<&VolumeSnapshot>> = BTreeMap::new();
     for snapshot in snapshots.iter().filter(|snapshot| !snapshot.is_temporary()) {
-        let Some(claim) = &snapshot.spec.source.persistent_volume_claim_name else { continue };
-        by_claim.entry(format!("{}/{claim}", snapshot.metadata.namespace)).or_default().push(snapshot);
+        let Some(claim) = &snapshot.spec.source.persistent_volume_claim_name else {
+            continue;
+        };
+        by_claim
+            .entry(format!("{}/{claim}", snapshot.metadata.namespace))
+            .or_default()
+            .push(snapshot);
     }
-    let by_name: BTreeMap<String, _> = claims.iter().map(|claim| (claim.metadata.full_name(), claim)).collect();
+    let by_name: BTreeMap<String, _> = claims
+        .iter()
+        .map(|claim| (claim.metadata.full_name(), claim))
+        .collect();
     let gone = claims::names(claims).map_or(Gone::Lost, |except| Gone::Removed { except });
-    let mut reading = Reading { gone, ..Reading::default() };
+    let mut reading = Reading {
+        gone,
+        ..Reading::default()
+    };
     for (name, snapshots) in by_claim {
         let claim = by_name.get(&name).copied();
         let mut item = item(&snapshots);
         item.contents.extend(content(&name, &item, claim));
         if claim.is_none() && !claims.is_empty() {
             (item.is_extra, item.schedule) = (true, Some(Schedule::Unscheduled));
-            reading.notes.push(format!("The claim {name} was deleted: no further snapshot of it is expected."));
+            reading.notes.push(format!(
+                "The claim {name} was deleted: no further snapshot of it is expected."
+            ));
         }
         reading.items.insert(name, item);
     }
@@ -78,33 +92,65 @@ pub fn reading_with(snapshots: &[VolumeSnapshot], claims: &[PersistentVolumeClai
 fn item(snapshots: &[&VolumeSnapshot]) -> Item {
     let mut item = Item::default();
     let mut errors = Vec::new();
-    for VolumeSnapshot { metadata, status, .. } in snapshots {
+    for VolumeSnapshot {
+        metadata, status, ..
+    } in snapshots
+    {
         let asked = metadata.creation_timestamp;
         match (status.ready_to_use, &status.error) {
-            (Some(true), _) => item.backups.push(Backup::new(status.creation_time.unwrap_or(asked), Outcome::Ok)),
+            (Some(true), _) => item.backups.push(Backup::new(
+                status.creation_time.unwrap_or(asked),
+                Outcome::Ok,
+            )),
             (_, Some(error)) => {
-                item.backups.push(Backup::new(error.time.unwrap_or(asked), Outcome::Failed));
+                item.backups
+                    .push(Backup::new(error.time.unwrap_or(asked), Outcome::Failed));
                 errors.push((error.time.unwrap_or(asked), error.message.as_deref()));
             }
             // Taken, and not copied to where it is kept yet. Some drivers never say that it is.
             (_, None) => item.running_since = item.running_since.into_iter().chain([asked]).min(),
         }
     }
-    Item { problem: errors.into_iter().max().and_then(|(_, message)| message).map(short), ..item }
+    Item {
+        problem: errors
+            .into_iter()
+            .max()
+            .and_then(|(_, message)| message)
+            .map(short),
+        ..item
+    }
 }
 
 /// What the newest good snapshot of a claim holds. It does not name the uid of its claim.
 fn content(name: &str, item: &Item, claim: Option<&PersistentVolumeClaim>) -> Option<Content> {
-    let time = item.backups.iter().filter(|backup| backup.is_good()).map(Backup::data_time).max()?;
+    let time = item
+        .backups
+        .iter()
+        .filter(|backup| backup.is_good())
+        .map(Backup::data_time)
+        .max()?;
     let may_be_elsewhere = claim.is_some_and(PersistentVolumeClaim::may_have_snapshots_elsewhere);
-    let storage = if may_be_elsewhere { Storage::Unknown } else { Storage::WithOriginal };
-    Some(Content { held: Held::Claim { name: name.to_owned(), uid: None }, time, is_current: true, storage })
+    let storage = if may_be_elsewhere {
+        Storage::Unknown
+    } else {
+        Storage::WithOriginal
+    };
+    Some(Content {
+        held: Held::Claim {
+            name: name.to_owned(),
+            uid: None,
+        },
+        time,
+        is_current: true,
+        storage,
+    })
 }
 
 impl VolumeSnapshot {
     /// Velero and VolSync take one for each run and delete it afterwards.
     fn is_temporary(&self) -> bool {
-        self.metadata.labels.velero_backup_name.is_some() || self.metadata.labels.volsync_cleanup.is_some()
+        self.metadata.labels.velero_backup_name.is_some()
+            || self.metadata.labels.volsync_cleanup.is_some()
     }
 }
 
@@ -119,14 +165,22 @@ mod tests {
         let at = |text: &str| text.parse::<Timestamp>().unwrap();
         let backups = |name: &str| {
             let backups = items[name].backups.iter();
-            backups.map(|backup| (backup.finished.to_string(), backup.outcome)).collect::<Vec<_>>()
+            backups
+                .map(|backup| (backup.finished.to_string(), backup.outcome))
+                .collect::<Vec<_>>()
         };
         let expected = |time: &str, outcome| (time.to_owned(), outcome);
         assert_eq!(
             backups("home/postgres"),
-            [expected("2026-12-17T01:00:03Z", Outcome::Ok), expected("2026-12-18T01:00:04Z", Outcome::Ok)]
+            [
+                expected("2026-12-17T01:00:03Z", Outcome::Ok),
+                expected("2026-12-18T01:00:04Z", Outcome::Ok)
+            ]
         );
-        assert_eq!(backups("home/photos"), [expected("2026-12-18T01:05:00Z", Outcome::Failed)]);
+        assert_eq!(
+            backups("home/photos"),
+            [expected("2026-12-18T01:05:00Z", Outcome::Failed)]
+        );
         assert_eq!(
             (backups("media/films"), items["media/films"].running_since),
             (vec![], Some(at("2026-12-18T01:00:00Z")))
@@ -135,7 +189,11 @@ mod tests {
     }
 
     fn recorded() -> Vec<VolumeSnapshot> {
-        page(include_bytes!("../../../fixtures/kubernetes/volumesnapshots.json")).unwrap().items
+        page(include_bytes!(
+            "../../../fixtures/kubernetes/volumesnapshots.json"
+        ))
+        .unwrap()
+        .items
     }
 
     fn claim(name: &str, driver: &str) -> PersistentVolumeClaim {
@@ -148,27 +206,58 @@ mod tests {
 
     #[test]
     fn a_snapshot_is_on_the_disks_of_its_claim_unless_the_driver_can_move_it() {
-        for (driver, storage) in
-            [("zfs.csi.openebs.io", Storage::WithOriginal), ("driver.longhorn.io", Storage::Unknown)]
-        {
+        for (driver, storage) in [
+            ("zfs.csi.openebs.io", Storage::WithOriginal),
+            ("driver.longhorn.io", Storage::Unknown),
+        ] {
             let items = reading_with(&recorded(), &[claim("postgres", driver)]).items;
-            let held = Held::Claim { name: "home/postgres".to_owned(), uid: None };
+            let held = Held::Claim {
+                name: "home/postgres".to_owned(),
+                uid: None,
+            };
             let time = "2026-12-18T01:00:04Z".parse().unwrap();
-            assert_eq!(items["home/postgres"].contents, [Content { held, time, is_current: true, storage }]);
+            assert_eq!(
+                items["home/postgres"].contents,
+                [Content {
+                    held,
+                    time,
+                    is_current: true,
+                    storage
+                }]
+            );
             assert_eq!(items["home/photos"].contents, []);
-            assert!(items["home/photos"].problem.as_ref().unwrap().ends_with("ResourceExhausted"));
+            assert!(
+                items["home/photos"]
+                    .problem
+                    .as_ref()
+                    .unwrap()
+                    .ends_with("ResourceExhausted")
+            );
         }
     }
 
     #[test]
     fn snapshots_are_lost_and_expected_only_while_their_claim_exists() {
         let known = reading_with(&recorded(), &[claim("postgres", ""), claim("photos", "")]);
-        assert_eq!(known.gone, Gone::Removed { except: ["home/photos", "home/postgres"].map(str::to_owned).into() });
-        let extra =
-            |reading: Reading| reading.items.into_iter().filter(|(_, item)| item.is_extra).map(|(name, _)| name);
+        assert_eq!(
+            known.gone,
+            Gone::Removed {
+                except: ["home/photos", "home/postgres"].map(str::to_owned).into()
+            }
+        );
+        let extra = |reading: Reading| {
+            reading
+                .items
+                .into_iter()
+                .filter(|(_, item)| item.is_extra)
+                .map(|(name, _)| name)
+        };
         assert_eq!(extra(known).collect::<Vec<_>>(), ["media/films"]);
         let unknown = reading(&recorded());
-        assert_eq!((unknown.gone.clone(), extra(unknown).count()), (Gone::Lost, 0));
+        assert_eq!(
+            (unknown.gone.clone(), extra(unknown).count()),
+            (Gone::Lost, 0)
+        );
     }
 
     #[test]
@@ -176,6 +265,12 @@ mod tests {
         let mut snapshots = recorded();
         snapshots[2].metadata.labels.velero_backup_name = Some("nightly-20261218020005".to_owned());
         snapshots[3].metadata.labels.volsync_cleanup = Some("7".to_owned());
-        assert_eq!(reading(&snapshots[..4]).items.into_keys().collect::<Vec<_>>(), ["home/postgres"]);
+        assert_eq!(
+            reading(&snapshots[..4])
+                .items
+                .into_keys()
+                .collect::<Vec<_>>(),
+            ["home/postgres"]
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! A blob of a pack: a chunk of a file, or a tree (restic's `doc/design.rst`, "Pack Format"). Its id is the SHA-256 of its content.
+//! A blob of a pack: a chunk of a file, or a tree (restic's `doc/design.rst`, "Pack Format"). Its
+//! id is the SHA-256 of its content.
 
 use std::io::{self, Read};
 
@@ -23,8 +24,16 @@ impl<'a> Blob<'a> {
     /// # Errors
     /// `Malformed` of [`Unreadable`].
     pub fn new(decrypted: &'a [u8], is_compressed: bool) -> Result<Blob<'a>, Unreadable> {
-        let content = if is_compressed { file::zstd(decrypted)? } else { Box::new(decrypted) };
-        Ok(Blob { content, hash: Sha256::new(), length: 0 })
+        let content = if is_compressed {
+            file::zstd(decrypted)?
+        } else {
+            Box::new(decrypted)
+        };
+        Ok(Blob {
+            content,
+            hash: Sha256::new(),
+            length: 0,
+        })
     }
 
     /// Checks that it is the chunk `id`, and keeps nothing of it.
@@ -51,7 +60,11 @@ impl<'a> Blob<'a> {
     }
 
     fn is(self, id: Id) -> Result<(), Unreadable> {
-        if Id(self.hash.finalize().into()) == id { Ok(()) } else { Err(Unreadable::Damaged) }
+        if Id(self.hash.finalize().into()) == id {
+            Ok(())
+        } else {
+            Err(Unreadable::Damaged)
+        }
     }
 }
 

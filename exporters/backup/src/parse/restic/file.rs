@@ -1,5 +1,5 @@
-//! Encrypted files: snapshots, locks and indexes. Their name is the SHA-256 of what is stored, so that damage shows before anything is
-//! decrypted.
+//! Encrypted files: snapshots, locks and indexes. Their name is the SHA-256 of what is stored, so
+//! that damage shows before anything is decrypted.
 
 use std::fmt;
 use std::io::Read;
@@ -9,9 +9,11 @@ use sha2::{Digest as _, Sha256};
 
 use super::cipher::Key;
 
-/// The first byte of content that is compressed with zstd, since version 2 of the repository format. Other content is JSON.
+/// The first byte of content that is compressed with zstd, since version 2 of the repository
+/// format. Other content is JSON.
 const COMPRESSED: u8 = 2;
-/// The decoder keeps so many bytes of content to refer to. Restic's encoder needs 512 KiB, the usual levels of zstd up to 8 MiB.
+/// The decoder keeps so many bytes of content to refer to. Restic's encoder needs 512 KiB, the
+/// usual levels of zstd up to 8 MiB.
 const WINDOW: u64 = 8 << 20;
 
 /// The name of a file: the SHA-256 of its bytes.
@@ -45,15 +47,22 @@ impl Id {
     /// Its first eight bytes, which tell it from all others in a repository.
     #[must_use]
     pub fn short(&self) -> u64 {
-        self.0.first_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
+        self.0
+            .first_chunk()
+            .map_or(0, |bytes| u64::from_be_bytes(*bytes))
     }
 
     /// Its bytes as eight numbers that do not depend on each other.
     pub(crate) fn words(&self) -> impl Iterator<Item = u32> {
-        self.0.as_chunks().0.iter().map(|bytes| u32::from_be_bytes(*bytes))
+        self.0
+            .as_chunks()
+            .0
+            .iter()
+            .map(|bytes| u32::from_be_bytes(*bytes))
     }
 
-    /// Reads 64 hexadecimal digits; `None` for any other name, such as that of a file that is still being written.
+    /// Reads 64 hexadecimal digits; `None` for any other name, such as that of a file that is still
+    /// being written.
     #[must_use]
     pub fn parse(name: &str) -> Option<Id> {
         let mut id = [0; 32];
@@ -62,7 +71,11 @@ impl Id {
             return None;
         }
         for (byte, pair) in id.iter_mut().zip(pairs) {
-            let digit = |digit: u8| char::from(digit).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
+            let digit = |digit: u8| {
+                char::from(digit)
+                    .to_digit(16)
+                    .and_then(|digit| u8::try_from(digit).ok())
+            };
             *byte = digit(pair[0])? << 4 | digit(pair[1])?;
         }
         Some(Id(id))
@@ -100,12 +113,19 @@ pub fn decompress(content: Vec<u8>, limit: usize) -> Result<Vec<u8>, Unreadable>
     let json = if content.first() == Some(&COMPRESSED) {
         let most = u64::try_from(limit).unwrap_or(u64::MAX).saturating_add(1);
         let mut json = Vec::new();
-        reader(&content)?.take(most).read_to_end(&mut json).map_err(|error| not_zstd(&error))?;
+        reader(&content)?
+            .take(most)
+            .read_to_end(&mut json)
+            .map_err(|error| not_zstd(&error))?;
         json
     } else {
         content
     };
-    if json.len() > limit { Err(Unreadable::Oversized(limit)) } else { Ok(json) }
+    if json.len() > limit {
+        Err(Unreadable::Oversized(limit))
+    } else {
+        Ok(json)
+    }
 }
 
 /// The JSON in decrypted content, without a limit.
@@ -117,7 +137,10 @@ pub(super) fn reader(content: &[u8]) -> Result<Box<dyn Read + '_>, Unreadable> {
 }
 
 pub(super) fn zstd(compressed: &[u8]) -> Result<Box<dyn Read + '_>, Unreadable> {
-    Ok(Box::new(StreamingDecoder::new_with_max_window_size(compressed, WINDOW).map_err(|error| not_zstd(&error))?))
+    Ok(Box::new(
+        StreamingDecoder::new_with_max_window_size(compressed, WINDOW)
+            .map_err(|error| not_zstd(&error))?,
+    ))
 }
 
 fn not_zstd(error: &dyn fmt::Display) -> Unreadable {

@@ -1,4 +1,5 @@
-//! Which snapshots belong together: those with the same host, paths or tags, as `restic --group-by` has it.
+//! Which snapshots belong together: those with the same host, paths or tags, as `restic --group-by`
+//! has it.
 
 use std::fmt;
 use std::str::FromStr;
@@ -37,11 +38,19 @@ pub struct Group {
 
 impl GroupBy {
     /// What restic does without the option.
-    pub const USUAL: GroupBy = GroupBy { host: true, paths: true, tags: false };
+    pub const USUAL: GroupBy = GroupBy {
+        host: true,
+        paths: true,
+        tags: false,
+    };
 
     /// Every value.
     pub fn all() -> impl Iterator<Item = GroupBy> {
-        (0..8).map(|bits| GroupBy { host: bits & 1 != 0, paths: bits & 2 != 0, tags: bits & 4 != 0 })
+        (0..8).map(|bits| GroupBy {
+            host: bits & 1 != 0,
+            paths: bits & 2 != 0,
+            tags: bits & 4 != 0,
+        })
     }
 
     /// The group of a snapshot. Paths and tags must be sorted.
@@ -49,7 +58,11 @@ impl GroupBy {
     pub fn group(self, host: &str, paths: &[String], tags: &[String]) -> Group {
         Group {
             host: self.host.then(|| host.to_owned()),
-            paths: if self.paths { paths.to_vec() } else { Vec::new() },
+            paths: if self.paths {
+                paths.to_vec()
+            } else {
+                Vec::new()
+            },
             tags: self.tags.then(|| tags.to_vec()),
         }
     }
@@ -60,7 +73,11 @@ impl FromStr for GroupBy {
     type Err = String;
 
     fn from_str(text: &str) -> Result<GroupBy, String> {
-        let mut by = GroupBy { host: false, paths: false, tags: false };
+        let mut by = GroupBy {
+            host: false,
+            paths: false,
+            tags: false,
+        };
         for word in text.split(',').map(str::trim) {
             match word {
                 "host" | "hosts" => by.host = true,
@@ -88,8 +105,15 @@ impl TryFrom<String> for GroupBy {
 
 impl fmt::Display for GroupBy {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words = [(self.host, "host"), (self.paths, "paths"), (self.tags, "tags")];
-        let words: Vec<&str> = words.into_iter().filter_map(|(is_used, word)| is_used.then_some(word)).collect();
+        let words = [
+            (self.host, "host"),
+            (self.paths, "paths"),
+            (self.tags, "tags"),
+        ];
+        let words: Vec<&str> = words
+            .into_iter()
+            .filter_map(|(is_used, word)| is_used.then_some(word))
+            .collect();
         out.write_str(&words.join(","))
     }
 }
@@ -98,16 +122,28 @@ impl Group {
     /// The group of a snapshot, by its host and paths.
     #[must_use]
     pub fn of(snapshot: Snapshot) -> Group {
-        let Snapshot { hostname: host, mut paths, .. } = snapshot;
+        let Snapshot {
+            hostname: host,
+            mut paths,
+            ..
+        } = snapshot;
         paths.sort_unstable();
         paths.dedup();
-        Group { host: Some(host), paths, tags: None }
+        Group {
+            host: Some(host),
+            paths,
+            tags: None,
+        }
     }
 
     /// All snapshots of a host.
     #[must_use]
     pub fn of_host(host: String) -> Group {
-        Group { host: Some(host), paths: Vec::new(), tags: None }
+        Group {
+            host: Some(host),
+            paths: Vec::new(),
+            tags: None,
+        }
     }
 
     /// The host; empty if any belongs to it.
@@ -122,7 +158,8 @@ impl Group {
         &self.paths
     }
 
-    /// Whether the groups differ only in their paths, and each path of `other` is one of this group or below one.
+    /// Whether the groups differ only in their paths, and each path of `other` is one of this group
+    /// or below one.
     #[must_use]
     pub fn covers(&self, other: &Group) -> bool {
         let is_covered = |path: &String| root_of(path, &self.paths).is_some();
@@ -133,33 +170,50 @@ impl Group {
     }
 }
 
-/// The longest of the sorted `roots` that is `path` or above it. Snapshots of Windows have backslashes.
+/// The longest of the sorted `roots` that is `path` or above it. Snapshots of Windows have
+/// backslashes.
 pub(crate) fn root_of<'a>(path: &str, roots: &'a [String]) -> Option<&'a str> {
-    let above = path.rmatch_indices(['/', '\\']).flat_map(|(at, _)| [&path[..=at], &path[..at]]);
-    let find = |wanted: &str| roots.binary_search_by(|root| root.as_str().cmp(wanted)).ok();
-    std::iter::once(path).chain(above).find_map(find).map(|found| roots[found].as_str())
+    let above = path
+        .rmatch_indices(['/', '\\'])
+        .flat_map(|(at, _)| [&path[..=at], &path[..at]]);
+    let find = |wanted: &str| {
+        roots
+            .binary_search_by(|root| root.as_str().cmp(wanted))
+            .ok()
+    };
+    std::iter::once(path)
+        .chain(above)
+        .find_map(find)
+        .map(|found| roots[found].as_str())
 }
 
-/// `odin:/home,/srv (nightly)`. If that is too long, or could also mean another group, a short hash of the group stands at its end.
+/// `odin:/home,/srv (nightly)`. If that is too long, or could also mean another group, a short hash
+/// of the group stands at its end.
 impl fmt::Display for Group {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (host, paths) = (self.host(), &self.paths);
-        let colon = if self.host.is_some() && !paths.is_empty() { ":" } else { "" };
+        let colon = if self.host.is_some() && !paths.is_empty() {
+            ":"
+        } else {
+            ""
+        };
         let mut name = format!("{host}{colon}{}", paths.join(","));
         // Names are stored and are labels, so this text must stay as it is.
         let mut whole = format!("Group {{ host: {host:?}, paths: {paths:?} }}");
         if let Some(tags) = &self.tags {
-            let list = if tags.is_empty() { "no tags".to_owned() } else { tags.join(",") };
+            let list = if tags.is_empty() {
+                "no tags".to_owned()
+            } else {
+                tags.join(",")
+            };
             name = format!("{name}{}({list})", if name.is_empty() { "" } else { " " });
             whole = format!("{whole} {tags:?}");
         }
         let is_unclear = host.contains([':', '…'])
             || paths.iter().any(|path| path.contains([',', '…']))
-            || self
-                .tags
-                .iter()
-                .flatten()
-                .any(|tag| tag.contains([',', '…', '(']) || ["", "no tags"].contains(&tag.as_str()));
+            || self.tags.iter().flatten().any(|tag| {
+                tag.contains([',', '…', '(']) || ["", "no tags"].contains(&tag.as_str())
+            });
         if name.len() <= LONGEST_NAME && !is_unclear {
             return out.write_str(&name);
         }

@@ -42,7 +42,15 @@ pub enum Kind {
 /// `Oversized` and `Malformed` of [`Unreadable`].
 pub fn read(content: &[u8], each: &mut dyn FnMut(Id, Entry)) -> Result<(), Unreadable> {
     let progress = Progress::default();
-    json::read(&mut file::reader(content)?, "packs", &progress, &mut Packs { each, progress: &progress })
+    json::read(
+        &mut file::reader(content)?,
+        "packs",
+        &progress,
+        &mut Packs {
+            each,
+            progress: &progress,
+        },
+    )
 }
 
 struct Packs<'a> {
@@ -62,7 +70,9 @@ impl Elements for Packs<'_> {
 impl Elements for Blobs<'_, '_> {
     fn take<'de, A: SeqAccess<'de>>(&mut self, list: &mut A) -> Result<Option<()>, A::Error> {
         self.1.progress.next_element();
-        Ok(list.next_element()?.map(|entry| (self.1.each)(self.0, entry)))
+        Ok(list
+            .next_element()?
+            .map(|entry| (self.1.each)(self.0, entry)))
     }
 }
 

@@ -1,4 +1,5 @@
-//! JSON that is too long to keep: the elements of a list are handed over one by one while it is decompressed.
+//! JSON that is too long to keep: the elements of a list are handed over one by one while it is
+//! decompressed.
 
 use std::cell::Cell;
 use std::fmt;
@@ -11,7 +12,8 @@ use super::file::{Id, Unreadable};
 
 /// The most JSON in one index or tree: a folder with some 700,000 files.
 const WHOLE_LIMIT: usize = 256 << 20;
-/// The most JSON in one element: a file of some 250 GB. This limits the length of a text and the depth of nesting too.
+/// The most JSON in one element: a file of some 250 GB. This limits the length of a text and the
+/// depth of nesting too.
 const ELEMENT_LIMIT: usize = 16 << 20;
 
 /// How many bytes were read.
@@ -28,8 +30,13 @@ impl Progress {
     }
 
     fn passed_limit(&self) -> Option<usize> {
-        let counts = [(self.whole.get(), WHOLE_LIMIT), (self.element.get(), ELEMENT_LIMIT)];
-        counts.into_iter().find_map(|(count, limit)| (count > limit).then_some(limit))
+        let counts = [
+            (self.whole.get(), WHOLE_LIMIT),
+            (self.element.get(), ELEMENT_LIMIT),
+        ];
+        counts
+            .into_iter()
+            .find_map(|(count, limit)| (count > limit).then_some(limit))
     }
 }
 
@@ -41,7 +48,9 @@ impl Read for Limited<'_> {
         for count in [&self.1.whole, &self.1.element] {
             count.set(count.get() + length);
         }
-        self.1.passed_limit().map_or(Ok(length), |_| Err(io::ErrorKind::FileTooLarge.into()))
+        self.1
+            .passed_limit()
+            .map_or(Ok(length), |_| Err(io::ErrorKind::FileTooLarge.into()))
     }
 }
 
@@ -59,11 +68,17 @@ pub(super) fn read(
     elements: &mut impl Elements,
 ) -> Result<(), Unreadable> {
     let mut input = serde_json::Deserializer::from_reader(BufReader::new(Limited(json, progress)));
-    input.deserialize_map(Object(field, elements)).and_then(|()| input.end()).map_err(|error| {
-        // The text of the error may quote the name of a file.
-        let malformed = || Unreadable::Malformed(format!("unexpected JSON in column {}", error.column()));
-        progress.passed_limit().map_or_else(malformed, Unreadable::Oversized)
-    })
+    input
+        .deserialize_map(Object(field, elements))
+        .and_then(|()| input.end())
+        .map_err(|error| {
+            // The text of the error may quote the name of a file.
+            let malformed =
+                || Unreadable::Malformed(format!("unexpected JSON in column {}", error.column()));
+            progress
+                .passed_limit()
+                .map_or_else(malformed, Unreadable::Oversized)
+        })
 }
 
 struct Object<'a, E>(&'static str, &'a mut E);
@@ -117,7 +132,8 @@ impl<'de, E: Elements> Visitor<'de> for List<'_, E> {
 
 impl<'de> Deserialize<'de> for Id {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Id, D::Error> {
-        Id::parse(&String::deserialize(input)?).ok_or_else(|| de::Error::custom("expected 64 hexadecimal digits"))
+        Id::parse(&String::deserialize(input)?)
+            .ok_or_else(|| de::Error::custom("expected 64 hexadecimal digits"))
     }
 }
 

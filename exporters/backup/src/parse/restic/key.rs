@@ -1,4 +1,5 @@
-//! Key files: the master key of a repository, encrypted with a password. The rest of them is not secret.
+//! Key files: the master key of a repository, encrypted with a password. The rest of them is not
+//! secret.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -9,8 +10,8 @@ use super::cipher::Key;
 
 /// The bytes of memory that restic chooses today for testing a password.
 const MEMORY: u64 = 32 << 20;
-/// What a key file may ask for: early versions of restic chose 64 MiB, rustic chooses 128. A key file is not authenticated, so
-/// anyone who can write to the repository can ask for any amount.
+/// What a key file may ask for: early versions of restic chose 64 MiB, rustic chooses 128. A key
+/// file is not authenticated, so anyone who can write to the repository can ask for any amount.
 const MOST_ASKED: u64 = 128 << 20;
 /// The same for the time: on a fast machine restic chooses about ten passes over 32 MiB.
 const MOST_PASSES: u64 = 64;
@@ -35,7 +36,9 @@ pub enum KeyError {
     #[error("the key derivation `{0}` is not known")]
     Derivation(String),
     /// Testing a password would take too much memory or time.
-    #[error("it asks for more than 128 MiB or too much time; `restic key add` makes a key that takes less")]
+    #[error(
+        "it asks for more than 128 MiB or too much time; `restic key add` makes a key that takes less"
+    )]
     Expensive,
 }
 
@@ -68,12 +71,16 @@ impl KeyFile {
     /// # Errors
     /// [`KeyError`].
     pub fn parse(bytes: &[u8]) -> Result<KeyFile, KeyError> {
-        let document: Document =
-            serde_json::from_slice(bytes).map_err(|error| KeyError::Malformed(error.to_string()))?;
+        let document: Document = serde_json::from_slice(bytes)
+            .map_err(|error| KeyError::Malformed(error.to_string()))?;
         if document.kdf != "scrypt" {
             return Err(KeyError::Derivation(document.kdf));
         }
-        let decode = |text| STANDARD.decode(text).map_err(|error| KeyError::Malformed(error.to_string()));
+        let decode = |text| {
+            STANDARD
+                .decode(text)
+                .map_err(|error| KeyError::Malformed(error.to_string()))
+        };
         Ok(KeyFile {
             costs: costs(document.n, document.r, document.p)?,
             salt: decode(document.salt)?,
@@ -87,15 +94,19 @@ impl KeyFile {
         asked(self.costs.n(), self.costs.r())
     }
 
-    /// The master key of the repository; `None` if the key file has another password. Takes [`KeyFile::memory`] and about a
-    /// second of processor time.
+    /// The master key of the repository; `None` if the key file has another password. Takes
+    /// [`KeyFile::memory`] and about a second of processor time.
     #[must_use]
     pub fn open(&self, password: &str) -> Option<Key> {
         let mut derived = [0; 64];
         scrypt::scrypt(password.as_bytes(), &self.salt, &self.costs, &mut derived).ok()?;
         let (encrypt, mac) = derived.split_first_chunk()?;
         let (mac_k, mac_r) = mac.split_first_chunk()?;
-        let key = Key { encrypt: *encrypt, mac_k: *mac_k, mac_r: mac_r.try_into().ok()? };
+        let key = Key {
+            encrypt: *encrypt,
+            mac_k: *mac_k,
+            mac_r: mac_r.try_into().ok()?,
+        };
         master_key(&key.decrypt(&self.master)?)
     }
 }
@@ -107,7 +118,9 @@ fn asked(n: u64, r: u32) -> u64 {
 
 fn costs(n: u64, r: u32, p: u32) -> Result<Params, KeyError> {
     if n < 2 || !n.is_power_of_two() || r == 0 || p == 0 {
-        return Err(KeyError::Malformed(format!("scrypt cannot use N={n}, r={r}, p={p}")));
+        return Err(KeyError::Malformed(format!(
+            "scrypt cannot use N={n}, r={r}, p={p}"
+        )));
     }
     let passes = u64::from(p).saturating_mul(asked(n, r).div_ceil(MEMORY));
     if asked(n, r) > MOST_ASKED || passes > MOST_PASSES || r > LARGEST_BLOCK {
@@ -120,7 +133,11 @@ fn costs(n: u64, r: u32, p: u32) -> Result<Params, KeyError> {
 /// The master key as a decrypted key file holds it.
 fn master_key(json: &[u8]) -> Option<Key> {
     let master: MasterKey = serde_json::from_slice(json).ok()?;
-    Some(Key { encrypt: bytes(&master.encrypt)?, mac_k: bytes(&master.mac.k)?, mac_r: bytes(&master.mac.r)? })
+    Some(Key {
+        encrypt: bytes(&master.encrypt)?,
+        mac_k: bytes(&master.mac.k)?,
+        mac_r: bytes(&master.mac.r)?,
+    })
 }
 
 fn bytes<const LENGTH: usize>(base64: &str) -> Option<[u8; LENGTH]> {

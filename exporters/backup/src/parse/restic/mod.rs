@@ -1,5 +1,6 @@
 //! The files of a restic repository (restic's `doc/design.rst`): [`key`] files, which hold the
-//! master key, and with it the [`file`]s of snapshots and locks. The [`index`] says where each [`blob`] is: a [`tree`], or a chunk of a file.
+//! master key, and with it the [`file`]s of snapshots and locks. The [`index`] says where each
+//! [`blob`] is: a [`tree`], or a chunk of a file.
 
 pub mod blob;
 pub mod cipher;

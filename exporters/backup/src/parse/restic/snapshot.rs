@@ -8,8 +8,8 @@ use serde::{Deserialize, Deserializer};
 use super::file::Unreadable;
 use crate::model::{Backup, Outcome};
 
-/// The time of a snapshot's file is the end of its backup only if that took no longer: a repository that was copied without its
-/// times has new ones everywhere.
+/// The time of a snapshot's file is the end of its backup only if that took no longer: a repository
+/// that was copied without its times has new ones everywhere.
 const LONGEST: Duration = Duration::from_secs(86_400);
 
 /// The parts of a snapshot that say something about its backup.
@@ -32,7 +32,8 @@ pub struct Snapshot {
     pub excludes: Vec<String>,
     /// The snapshot before it, which its files were compared with.
     pub parent: Option<String>,
-    /// The snapshot that this one is a copy of: `restic tag`, `rewrite` and `copy` write an old backup into a new file.
+    /// The snapshot that this one is a copy of: `restic tag`, `rewrite` and `copy` write an old
+    /// backup into a new file.
     pub original: Option<String>,
     /// What restic counted.
     pub summary: Option<Summary>,
@@ -73,10 +74,14 @@ impl Snapshot {
         serde_json::from_slice(json).map_err(|error| Unreadable::Malformed(error.to_string()))
     }
 
-    /// The backup that made it; `written` is the time of its file. Restic does not note whether files could not be read.
+    /// The backup that made it; `written` is the time of its file. Restic does not note whether
+    /// files could not be read.
     #[must_use]
     pub fn backup(&self, written: Option<Timestamp>) -> Backup {
-        let finished = self.time.checked_add(self.duration(written)).unwrap_or(self.time);
+        let finished = self
+            .time
+            .checked_add(self.duration(written))
+            .unwrap_or(self.time);
         let summary = self.summary.clone().unwrap_or_default();
         Backup {
             started: Some(self.time),
@@ -87,23 +92,41 @@ impl Snapshot {
         }
     }
 
-    /// Whether it holds what a program wrote into a pipe. Its path is then a name that somebody chose, and no place on the host.
+    /// Whether it holds what a program wrote into a pipe. Its path is then a name that somebody
+    /// chose, and no place on the host.
     #[must_use]
     pub fn is_stream(&self) -> bool {
-        let [path] = self.paths.as_slice() else { return false };
-        let Some(name) = path.strip_prefix(['/', '\\']).filter(|name| !name.contains('/')) else { return false };
+        let [path] = self.paths.as_slice() else {
+            return false;
+        };
+        let Some(name) = path
+            .strip_prefix(['/', '\\'])
+            .filter(|name| !name.contains('/'))
+        else {
+            return false;
+        };
         let is_one_file = |summary: &Summary| {
-            let has_folders = [summary.dirs_new, summary.dirs_changed, summary.dirs_unmodified] != [0; 3];
+            let has_folders = [
+                summary.dirs_new,
+                summary.dirs_changed,
+                summary.dirs_unmodified,
+            ] != [0; 3];
             summary.files_new.is_some() && summary.total_files_processed <= Some(1) && !has_folders
         };
-        name == "stdin" || self.summary.as_ref().map_or_else(|| name.contains('.'), is_one_file)
+        name == "stdin"
+            || self
+                .summary
+                .as_ref()
+                .map_or_else(|| name.contains('.'), is_one_file)
     }
 
-    /// Whether no earlier snapshot was used to make it. `restic copy` drops `parent`, and keeps the summary.
+    /// Whether no earlier snapshot was used to make it. `restic copy` drops `parent`, and keeps the
+    /// summary.
     #[must_use]
     pub fn is_first(&self) -> bool {
-        let is_all_new =
-            |summary: &Summary| summary.files_new.is_none() || summary.files_new == summary.total_files_processed;
+        let is_all_new = |summary: &Summary| {
+            summary.files_new.is_none() || summary.files_new == summary.total_files_processed
+        };
         self.parent.is_none() && self.summary.as_ref().is_none_or(is_all_new)
     }
 
@@ -115,17 +138,22 @@ impl Snapshot {
             Some(positive(duration).unwrap_or_default())
         });
         let written = written.filter(|_| self.original.is_none());
-        let by_file = || positive(written?.duration_since(self.time)).filter(|duration| *duration <= LONGEST);
+        let by_file =
+            || positive(written?.duration_since(self.time)).filter(|duration| *duration <= LONGEST);
         counted.or_else(by_file).unwrap_or_default()
     }
 }
 
 /// A time with the offset of the machine that wrote it, such as `2026-12-01T03:00:00.5+07:00`.
 pub(super) fn timestamp<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Timestamp, D::Error> {
-    String::deserialize(deserializer)?.parse().map_err(serde::de::Error::custom)
+    String::deserialize(deserializer)?
+        .parse()
+        .map_err(serde::de::Error::custom)
 }
 
-fn some_timestamp<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Timestamp>, D::Error> {
+fn some_timestamp<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Option<Timestamp>, D::Error> {
     timestamp(deserializer).map(Some)
 }
 

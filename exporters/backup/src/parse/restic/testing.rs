@@ -6,9 +6,17 @@ use base64::engine::general_purpose::STANDARD;
 use super::cipher::Key;
 
 /// A key that any test may use.
-pub(crate) const KEY: Key = Key { encrypt: [1; 32], mac_k: [2; 16], mac_r: [3; 16] };
+pub(crate) const KEY: Key = Key {
+    encrypt: [1; 32],
+    mac_k: [2; 16],
+    mac_r: [3; 16],
+};
 /// The key of another repository.
-pub(crate) const OTHER_KEY: Key = Key { encrypt: [4; 32], mac_k: [5; 16], mac_r: [6; 16] };
+pub(crate) const OTHER_KEY: Key = Key {
+    encrypt: [4; 32],
+    mac_k: [5; 16],
+    mac_r: [6; 16],
+};
 
 /// An encrypted file.
 pub(crate) fn encrypt(key: &Key, content: &[u8]) -> Vec<u8> {
@@ -22,7 +30,13 @@ pub(crate) fn encrypt(key: &Key, content: &[u8]) -> Vec<u8> {
 /// A key file that holds `master` and costs nothing to open.
 pub(crate) fn key_file(master: &Key, password: &str) -> Vec<u8> {
     let mut derived = [0; 64];
-    scrypt::scrypt(password.as_bytes(), b"salt", &scrypt::Params::new(1, 1, 1).unwrap(), &mut derived).unwrap();
+    scrypt::scrypt(
+        password.as_bytes(),
+        b"salt",
+        &scrypt::Params::new(1, 1, 1).unwrap(),
+        &mut derived,
+    )
+    .unwrap();
     let key = Key {
         encrypt: derived[..32].try_into().unwrap(),
         mac_k: derived[32..48].try_into().unwrap(),
@@ -36,5 +50,9 @@ pub(crate) fn key_file(master: &Key, password: &str) -> Vec<u8> {
         text(&master.encrypt)
     );
     let data = text(&encrypt(&key, master.as_bytes()));
-    format!(r#"{{"kdf":"scrypt","N":2,"r":1,"p":1,"salt":"{}","data":"{data}"}}"#, text(b"salt")).into_bytes()
+    format!(
+        r#"{{"kdf":"scrypt","N":2,"r":1,"p":1,"salt":"{}","data":"{data}"}}"#,
+        text(b"salt")
+    )
+    .into_bytes()
 }

@@ -52,7 +52,9 @@ pub(crate) fn root(snapshot: &[u8]) -> Option<Id> {
     struct Snapshot {
         tree: Id,
     }
-    serde_json::from_slice::<Snapshot>(snapshot).ok().map(|snapshot| snapshot.tree)
+    serde_json::from_slice::<Snapshot>(snapshot)
+        .ok()
+        .map(|snapshot| snapshot.tree)
 }
 
 pub(super) fn read(json: &mut dyn Read, each: &mut dyn FnMut(Node)) -> Result<(), Unreadable> {
@@ -72,7 +74,9 @@ impl Elements for Nodes<'_> {
 /// A name leads to no other folder: it is looked up on this machine too.
 fn name<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<u8>, D::Error> {
     let text = String::deserialize(input)?;
-    let name = (text.len() <= LONGEST_NAME).then(|| unquote(&text)).flatten();
+    let name = (text.len() <= LONGEST_NAME)
+        .then(|| unquote(&text))
+        .flatten();
     name.filter(|name| !matches!(name.as_slice(), b"" | b"." | b"..") && !name.contains(&b'/'))
         .ok_or_else(|| de::Error::custom("expected the name of a file"))
 }
@@ -91,7 +95,11 @@ fn unquote(mut text: &str) -> Option<Vec<u8>> {
         })?;
         match letter {
             "x" => name.push(u8::from_str_radix(digits, 16).ok()?),
-            "u" | "U" => name.extend(char::from_u32(u32::from_str_radix(digits, 16).ok()?)?.to_string().bytes()),
+            "u" | "U" => name.extend(
+                char::from_u32(u32::from_str_radix(digits, 16).ok()?)?
+                    .to_string()
+                    .bytes(),
+            ),
             _ => name.push(b"\x07\x08\x0c\n\r\t\x0b\\\""["abfnrtv\\\"".find(letter)?]),
         }
         text = rest;
@@ -114,10 +122,27 @@ mod tests {
     #[test]
     fn a_name_is_unquoted_and_leads_to_no_other_folder() {
         let of = |name: &str| {
-            names(&mut serde_json::json!({"nodes": [{"name": name, "type": "file"}]}).to_string().as_bytes())
+            names(
+                &mut serde_json::json!({"nodes": [{"name": name, "type": "file"}]})
+                    .to_string()
+                    .as_bytes(),
+            )
         };
-        assert_eq!(of(r#"a\"\\\n\xff\u00a0b"#).unwrap(), [b"a\"\\\n\xff\xc2\xa0b"]);
-        for name in ["", "..", "/etc", r"a\x2fb", r"\x2e\x2e", "a\\", r"\u12", r"\ä", &"a".repeat(5000)] {
+        assert_eq!(
+            of(r#"a\"\\\n\xff\u00a0b"#).unwrap(),
+            [b"a\"\\\n\xff\xc2\xa0b"]
+        );
+        for name in [
+            "",
+            "..",
+            "/etc",
+            r"a\x2fb",
+            r"\x2e\x2e",
+            "a\\",
+            r"\u12",
+            r"\ä",
+            &"a".repeat(5000),
+        ] {
             assert!(matches!(of(name), Err(Unreadable::Malformed(_))), "{name}");
         }
         assert_eq!(names(&mut &b"{\"nodes\":null}\n"[..]), Ok(Vec::new()));

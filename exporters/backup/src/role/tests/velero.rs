@@ -1,4 +1,5 @@
-//! Velero by volume, from the objects of a cluster to the page. Each reading is that of a newly started exporter.
+//! Velero by volume, from the objects of a cluster to the page. Each reading is that of a newly
+//! started exporter.
 
 use serde_json::{Value, json};
 
@@ -46,10 +47,17 @@ impl Seen {
 }
 
 impl Cluster {
-    /// With these claims of the namespace `home` on the pool `tank`, and a Schedule `nightly` that stores in a cloud.
+    /// With these claims of the namespace `home` on the pool `tank`, and a Schedule `nightly` that
+    /// stores in a cloud.
     fn new(claims: &[&str]) -> Cluster {
-        let lists = ["/backups", "/podvolumebackups", "/cronjobs", "/jobs"].map(|name| (name, Vec::new())).into();
-        let mut cluster = Cluster { folder: tempfile::tempdir().unwrap(), lists, keys: "" };
+        let lists = ["/backups", "/podvolumebackups", "/cronjobs", "/jobs"]
+            .map(|name| (name, Vec::new()))
+            .into();
+        let mut cluster = Cluster {
+            folder: tempfile::tempdir().unwrap(),
+            lists,
+            keys: "",
+        };
         cluster.add(
             "/backupstoragelocations",
             json!({"metadata": metadata("velero", "default"), "spec": {"provider": "aws"}}),
@@ -68,14 +76,20 @@ impl Cluster {
     }
 
     fn schedule(&mut self, name: &str, times: &str) {
-        self.add("/schedules", json!({"metadata": metadata("velero", name), "spec": {"schedule": times}}));
+        self.add(
+            "/schedules",
+            json!({"metadata": metadata("velero", name), "spec": {"schedule": times}}),
+        );
     }
 
     fn claim(&mut self, namespace: &str, name: &str) {
         let node = json!({"matchExpressions": [{"key": "openebs.io/nodeid", "operator": "In", "values": ["odin"]}]});
         let csi = json!({"driver": "zfs.csi.openebs.io", "volumeHandle": name, "volumeAttributes": {"openebs.io/poolname": "tank"}});
         let spec = json!({"csi": csi, "nodeAffinity": {"required": {"nodeSelectorTerms": [node]}}});
-        self.add("/persistentvolumes", json!({"metadata": metadata("", name), "spec": spec}));
+        self.add(
+            "/persistentvolumes",
+            json!({"metadata": metadata("", name), "spec": spec}),
+        );
         self.add(
             "/persistentvolumeclaims",
             json!({"metadata": metadata(namespace, name), "spec": {"volumeName": name}}),
@@ -85,13 +99,22 @@ impl Cluster {
     /// A Backup that is kept for 30 days, with the bytes of each claim.
     fn backup(&mut self, schedule: &str, number: i64, volumes: &[(&str, u64)]) {
         let name = format!("{schedule}-{number}");
-        let phase = if volumes.iter().any(|(_, bytes)| *bytes == FAILED) { "PartiallyFailed" } else { "Completed" };
+        let phase = if volumes.iter().any(|(_, bytes)| *bytes == FAILED) {
+            "PartiallyFailed"
+        } else {
+            "Completed"
+        };
         let status = json!({"phase": phase, "completionTimestamp": time(number), "startTimestamp": time(number), "expiration": time(number + 30)});
-        self.add("/backups", json!({"metadata": metadata("velero", &name), "status": status}));
+        self.add(
+            "/backups",
+            json!({"metadata": metadata("velero", &name), "status": status}),
+        );
         self.last("/backups")["metadata"]["labels"] = json!({"velero.io/schedule-name": schedule});
         for (claim, bytes) in volumes {
-            let listed =
-                self.lists["/persistentvolumeclaims"].iter().find(|one| one["metadata"]["name"] == *claim).unwrap();
+            let listed = self.lists["/persistentvolumeclaims"]
+                .iter()
+                .find(|one| one["metadata"]["name"] == *claim)
+                .unwrap();
             let mut metadata = metadata("velero", claim);
             metadata["labels"] = json!({"velero.io/backup-uid": name, "velero.io/pvc-uid": listed["metadata"]["uid"]});
             metadata["annotations"] = json!({"velero.io/pvc-name": claim});
@@ -107,9 +130,14 @@ impl Cluster {
     }
 
     fn server(&self) -> ApiServer {
-        let lists: Vec<_> =
-            self.lists.iter().map(|(name, items)| (*name, json!({"items": items}).to_string())).collect();
-        ApiServer::with(&Vec::from_iter(lists.iter().map(|(name, list)| (*name, list.as_str()))))
+        let lists: Vec<_> = self
+            .lists
+            .iter()
+            .map(|(name, items)| (*name, json!({"items": items}).to_string()))
+            .collect();
+        ApiServer::with(&Vec::from_iter(
+            lists.iter().map(|(name, list)| (*name, list.as_str())),
+        ))
     }
 
     /// An hour after noon of a day.
@@ -118,7 +146,11 @@ impl Cluster {
         let (folder, now) = (self.folder.path(), at(day(number) + 3600));
         let stage = stage(
             folder,
-            &format!("targets: {{t: {{velero: {{kubeconfig: {}}}, {}}}}}", server.kubeconfig(folder), self.keys),
+            &format!(
+                "targets: {{t: {{velero: {{kubeconfig: {}}}, {}}}}}",
+                server.kubeconfig(folder),
+                self.keys
+            ),
         );
         stage.rounds(now);
         Seen(stage.page(now).replace('"', "") + &stage.role.explain(now))
@@ -128,9 +160,15 @@ impl Cluster {
 #[test]
 fn a_volume_that_was_always_stored_with_0_bytes_has_no_copy() {
     for keys in ["", "covers: home"] {
-        let mut cluster = Cluster { keys, ..Cluster::new(&["db"]) };
+        let mut cluster = Cluster {
+            keys,
+            ..Cluster::new(&["db"])
+        };
         (0..3).for_each(|night| cluster.backup("nightly", night, &[("db", 0)]));
-        cluster.seen(2).has("data=home/db,state=none,reason=part,target=t").has("does not see their mounts");
+        cluster
+            .seen(2)
+            .has("data=home/db,state=none,reason=part,target=t")
+            .has("does not see their mounts");
     }
 }
 
@@ -141,8 +179,10 @@ fn a_failed_volume_takes_only_its_own_copy() {
         cluster.backup("nightly", 0, &[("db", first), ("mail", MIB)]);
         (1..5).for_each(|night| cluster.backup("nightly", night, &[("db", FAILED), ("mail", MIB)]));
         let seen = cluster.seen(4);
-        seen.has("data=home/mail,state=covered").has(&format!("data=home/db,state={state}"));
-        seen.has("backup_part_failed{target=t,item=nightly,part=home/db} 1").lacks("part=home/mail} 1");
+        seen.has("data=home/mail,state=covered")
+            .has(&format!("data=home/db,state={state}"));
+        seen.has("backup_part_failed{target=t,item=nightly,part=home/db} 1")
+            .lacks("part=home/mail} 1");
         cluster.seen(6).has("data=home/mail,state=late");
     }
 }
@@ -154,14 +194,22 @@ fn a_backup_that_expires_is_not_lost_and_one_that_is_deleted_before_is() {
         cluster.schedule("monthly", "0 12 18 * *");
         cluster.backup("nightly", gone, &[("db", MIB)]);
         cluster.backup("monthly", 0, &[("db", MIB)]);
-        cluster.seen(gone).has("t: good").has("backup_data_expiry_timestamp_seconds{type=claim,data=home/db} 0");
+        cluster
+            .seen(gone)
+            .has("t: good")
+            .has("backup_data_expiry_timestamp_seconds{type=claim,data=home/db} 0");
         cluster.lists.get_mut("/backups").unwrap().pop();
         cluster.seen(gone);
         let seen = cluster.seen(gone);
-        seen.has(&format!("backup_lost_total{{target=t,item=monthly}} {lost}"))
-            .has(word)
-            .has("data=home/db,state=covered");
-        seen.has(&format!("backup_last_success_timestamp_seconds{{target=t,item=monthly}} {}", day(0) * (1 - lost)));
+        seen.has(&format!(
+            "backup_lost_total{{target=t,item=monthly}} {lost}"
+        ))
+        .has(word)
+        .has("data=home/db,state=covered");
+        seen.has(&format!(
+            "backup_last_success_timestamp_seconds{{target=t,item=monthly}} {}",
+            day(0) * (1 - lost)
+        ));
     }
 }
 
@@ -169,7 +217,11 @@ fn a_backup_that_expires_is_not_lost_and_one_that_is_deleted_before_is() {
 fn the_expiry_of_a_last_copy_is_shown_unless_a_new_one_comes_before() {
     let mut cluster = Cluster::new(&["by-hand", "monthly", "dropped", "nightly"]);
     cluster.schedule("monthly", "0 12 18 * *");
-    cluster.backup("", 0, &[("by-hand", MIB), ("nightly", MIB), ("dropped", MIB)]);
+    cluster.backup(
+        "",
+        0,
+        &[("by-hand", MIB), ("nightly", MIB), ("dropped", MIB)],
+    );
     cluster.backup("monthly", 0, &[("monthly", MIB)]);
     cluster.backup("nightly", 2, &[("dropped", MIB), ("nightly", MIB)]);
     cluster.backup("nightly", 25, &[("nightly", MIB)]);
@@ -177,7 +229,12 @@ fn the_expiry_of_a_last_copy_is_shown_unless_a_new_one_comes_before() {
         format!("backup_data_expiry_timestamp_seconds{{type=claim,data=home/{claim}}} {time}\n")
     };
     let seen = cluster.seen(25);
-    for (claim, time) in [("by-hand", day(30)), ("monthly", day(30)), ("dropped", day(32)), ("nightly", 0)] {
+    for (claim, time) in [
+        ("by-hand", day(30)),
+        ("monthly", day(30)),
+        ("dropped", day(32)),
+        ("nightly", 0),
+    ] {
         seen.has(&series(claim, time));
     }
     seen.has("expires         the last copy of home/by-hand, in ");
@@ -190,8 +247,14 @@ fn a_claim_that_was_created_anew_with_far_less_names_the_last_backup_of_the_old_
     (0..2).for_each(|night| cluster.backup("nightly", night, &[("pg", 2048 * MIB)]));
     cluster.last("/persistentvolumeclaims")["metadata"]["uid"] = json!("new");
     (2..4).for_each(|night| cluster.backup("nightly", night, &[("pg", 40 * MIB)]));
-    let (seen, series) = (cluster.seen(3), "backup_data_recreated_smaller{type=claim,data=home/pg,target=t}");
-    seen.has(&format!("{series} 1")).has(&format!("data=home/pg,velero_backup=nightly-1}} {}", day(31)));
+    let (seen, series) = (
+        cluster.seen(3),
+        "backup_data_recreated_smaller{type=claim,data=home/pg,target=t}",
+    );
+    seen.has(&format!("{series} 1")).has(&format!(
+        "data=home/pg,velero_backup=nightly-1}} {}",
+        day(31)
+    ));
     seen.has(
         "CREATED ANEW    home/pg has 40.0 MiB. The earlier 2.0 GiB are in the Backup nightly-1, which expires in ",
     );
@@ -204,16 +267,27 @@ fn a_claim_that_was_created_anew_with_far_less_names_the_last_backup_of_the_old_
 
 #[test]
 fn snapshots_and_minio_on_the_pool_are_no_copy_whatever_is_declared() {
-    for keys in ["", "covers: home", "covers: home, pool: usb", "covers: home, offsite: true"] {
-        let mut cluster = Cluster { keys, ..Cluster::new(&["snapshot", "files", "skipped"]) };
+    for keys in [
+        "",
+        "covers: home",
+        "covers: home, pool: usb",
+        "covers: home, offsite: true",
+    ] {
+        let mut cluster = Cluster {
+            keys,
+            ..Cluster::new(&["snapshot", "files", "skipped"])
+        };
         cluster.last("/persistentvolumes")["spec"]["hostPath"] = json!({"path": "/var/skipped"});
         cluster.claim("velero", "minio");
-        cluster.last("/backupstoragelocations")["spec"]["config"] = json!({"s3Url": "http://minio.velero:9000"});
+        cluster.last("/backupstoragelocations")["spec"]["config"] =
+            json!({"s3Url": "http://minio.velero:9000"});
         cluster.backup("nightly", 0, &[("files", MIB)]);
         cluster.last("/backups")["status"]["csiVolumeSnapshotsAttempted"] = json!(1);
         let seen = cluster.seen(0);
-        seen.has("home/snapshot,state=none,reason=same-pool").has("home/files,state=none,reason=same-pool");
-        seen.has("home/skipped,state=none,reason=host-path").has("velero/minio,state=copy");
+        seen.has("home/snapshot,state=none,reason=same-pool")
+            .has("home/files,state=none,reason=same-pool");
+        seen.has("home/skipped,state=none,reason=host-path")
+            .has("velero/minio,state=copy");
     }
 }
 
@@ -234,16 +308,30 @@ fn a_claim_that_needs_no_backup_is_not_missed_in_it() {
 fn the_jobs_of_a_drill_are_the_verifications_of_its_schedule() {
     let mut cluster = Cluster::new(&["db"]);
     cluster.schedule("other", "@daily");
-    cluster.add("/cronjobs", json!({"metadata": metadata("velero", "drill"), "spec": {"schedule": "@monthly"}}));
+    cluster.add(
+        "/cronjobs",
+        json!({"metadata": metadata("velero", "drill"), "spec": {"schedule": "@monthly"}}),
+    );
     cluster.last("/cronjobs")["metadata"]["labels"] = json!({"gjallarhorn/verifies": "nightly"});
     for (number, end, good) in [(0, "Complete", 0), (1, "Failed", 0), (2, "Complete", 2)] {
         let status = json!({"conditions": [{"type": end, "status": "True", "lastTransitionTime": time(number)}]});
-        cluster.add("/jobs", json!({"metadata": metadata("velero", "drill-1"), "status": status}));
+        cluster.add(
+            "/jobs",
+            json!({"metadata": metadata("velero", "drill-1"), "status": status}),
+        );
         cluster.last("/jobs")["metadata"]["ownerReferences"] = json!([{"uid": "drill"}]);
         let seen = cluster.seen(number);
-        seen.has(&format!("backup_verified_timestamp_seconds{{target=t,item=nightly}} {}", day(good)));
+        seen.has(&format!(
+            "backup_verified_timestamp_seconds{{target=t,item=nightly}} {}",
+            day(good)
+        ));
         seen.lacks("backup_verified_timestamp_seconds{target=t,item=other}");
-        assert_eq!(seen.0.matches("backup_verify_failed_timestamp_seconds{").count(), usize::from(end == "Failed"));
+        assert_eq!(
+            seen.0
+                .matches("backup_verify_failed_timestamp_seconds{")
+                .count(),
+            usize::from(end == "Failed")
+        );
     }
 }
 
@@ -254,10 +342,16 @@ fn a_copy_is_stored_when_its_target_is_read_after_the_list_of_claims() {
     let folder = cluster.folder.path();
     let access = format!("{{kubeconfig: {}}}", cluster.server().kubeconfig(folder));
     let away = format!("{{velero: {{kubeconfig: {}/missing}}}}", folder.display());
-    let stage = stage(folder, &format!("{{coverage: {access}, targets: {{t: {away}}}}}"));
+    let stage = stage(
+        folder,
+        &format!("{{coverage: {access}, targets: {{t: {away}}}}}"),
+    );
     stage.rounds(at(NOON));
     let mut source: crate::source::velero::Config = parse("velero", &access).unwrap();
-    stage.role.read(&stage.role.targets[0], &mut source, at(NOON)).unwrap();
+    stage
+        .role
+        .read(&stage.role.targets[0], &mut source, at(NOON))
+        .unwrap();
     cluster.lists.insert("/backups", Vec::new());
     cluster.seen(0).has("data=home/db,state=dropped");
 }

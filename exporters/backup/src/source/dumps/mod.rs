@@ -1,7 +1,8 @@
 //! What the files of a folder, or the objects of a bucket, say about the jobs that write them.
 //!
-//! Files whose names differ only in a date are a series. [`series`] finds those that come regularly, [`rounds`] makes backups of them,
-//! and [`writing`] leaves out what is still being written.
+//! Files whose names differ only in a date are a series. [`series`] finds those that come
+//! regularly, [`rounds`] makes backups of them, and [`writing`] leaves out what is still being
+//! written.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -54,8 +55,21 @@ impl Dump {
     pub(super) fn new(name: String, time: Timestamp, size: Option<u64>) -> Dump {
         let file = base_name(&name);
         // Where nothing has changed, an incremental backup holds nothing.
-        let size = size.map(|size| if holds_nothing(file, size) && !is_incremental(file) { 0 } else { size });
-        Dump { of: SeriesName::of(&name), name, time: time.as_second(), size, files: None, written: None }
+        let size = size.map(|size| {
+            if holds_nothing(file, size) && !is_incremental(file) {
+                0
+            } else {
+                size
+            }
+        });
+        Dump {
+            of: SeriesName::of(&name),
+            name,
+            time: time.as_second(),
+            size,
+            files: None,
+            written: None,
+        }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -64,7 +78,11 @@ impl Dump {
 
     fn backup(&self) -> Backup {
         let finished = Timestamp::from_second(self.time).unwrap_or_default();
-        Backup { size: self.size, files: self.files, ..Backup::new(finished, Outcome::Ok) }
+        Backup {
+            size: self.size,
+            files: self.files,
+            ..Backup::new(finished, Outcome::Ok)
+        }
     }
 }
 
@@ -85,22 +103,32 @@ impl Dumps {
     pub(super) fn new(paths: &Paths) -> Dumps {
         let name = format!("{}.yaml", history::file_name(&paths.target));
         let file = StateFile::new(&paths.state.join("dumps"), &name, VERSION);
-        Dumps { file, memory: None, writing: Writing::default() }
+        Dumps {
+            file,
+            memory: None,
+            writing: Writing::default(),
+        }
     }
 
     /// The reading of a target that has these files at `now`.
     pub(super) fn reading(&mut self, dumps: Vec<Dump>, now: Timestamp) -> Reading {
         let mut dumps = whole(dumps);
-        let ahead = dumps.split_off(dumps.partition_point(|dump| dump.time <= now.as_second() + FAST_CLOCK));
+        let ahead = dumps
+            .split_off(dumps.partition_point(|dump| dump.time <= now.as_second() + FAST_CLOCK));
         let unfinished = self.writing.leave_out(&mut dumps, now);
         let file = &self.file;
-        let memory = self.memory.get_or_insert_with(|| file.load_or_default("series of dumps").unwrap_or_default());
+        let memory = self
+            .memory
+            .get_or_insert_with(|| file.load_or_default("series of dumps").unwrap_or_default());
         let before = memory.clone();
         let regular = memory.update(&dumps, now.as_second());
         if *memory != before
             && let Err(failure) = file.store(memory)
         {
-            tracing::warn!(error = chain(&failure), "cannot store which dumps come regularly");
+            tracing::warn!(
+                error = chain(&failure),
+                "cannot store which dumps come regularly"
+            );
         }
         let mut reading = match regular.is_empty() {
             true => Reading::of_one(each(&dumps)),
@@ -116,7 +144,10 @@ impl Dumps {
             add_never_filled(item, &dumps, &regular);
             item.backups.extend(ahead.iter().map(Dump::backup));
         }
-        reading.notes.extend(note("Still being written:", unfinished.iter().map(String::as_str)));
+        reading.notes.extend(note(
+            "Still being written:",
+            unfinished.iter().map(String::as_str),
+        ));
         reading
     }
 
@@ -129,16 +160,23 @@ impl Dumps {
 /// Oldest first, without signatures, and with the pieces of a split archive as one.
 fn whole(mut dumps: Vec<Dump>) -> Vec<Dump> {
     let signatures = dumps.iter().filter_map(|dump| signed(&dump.name));
-    let mut signatures: BTreeMap<String, bool> = signatures.map(|name| (name.to_owned(), false)).collect();
+    let mut signatures: BTreeMap<String, bool> =
+        signatures.map(|name| (name.to_owned(), false)).collect();
     for dump in &dumps {
-        signatures.entry(dump.name.clone()).and_modify(|exists| *exists = true);
+        signatures
+            .entry(dump.name.clone())
+            .and_modify(|exists| *exists = true);
     }
     dumps.retain(|dump| signed(&dump.name).is_none_or(|name| signatures.get(name) != Some(&true)));
     dumps.sort_by(|one, other| (&one.of.series, one.time).cmp(&(&other.of.series, other.time)));
     dumps.dedup_by(|later, first| {
-        let is_piece = later.of == first.of && !later.of.date.is_empty() && is_numbered(&later.name);
+        let is_piece =
+            later.of == first.of && !later.of.date.is_empty() && is_numbered(&later.name);
         if is_piece {
-            first.size = first.size.zip(later.size).map(|(first, later)| first.saturating_add(later));
+            first.size = first
+                .size
+                .zip(later.size)
+                .map(|(first, later)| first.saturating_add(later));
             (first.time, first.written) = (later.time, later.written);
         }
         is_piece
@@ -155,40 +193,77 @@ fn is_numbered(name: &str) -> bool {
     })
 }
 
-/// Where no series comes regularly, each file is a backup. It is compared only with those that the same job may have written.
+/// Where no series comes regularly, each file is a backup. It is compared only with those that the
+/// same job may have written.
 fn each(dumps: &[Dump]) -> Item {
-    let newest = dumps.iter().rfind(|dump| !dump.is_empty()).map_or("", |dump| &dump.of.series);
+    let newest = dumps
+        .iter()
+        .rfind(|dump| !dump.is_empty())
+        .map_or("", |dump| &dump.of.series);
     let names: BTreeSet<&str> = dumps.iter().map(|dump| dump.of.series.as_str()).collect();
-    let is_one_job = names.len() == 1 || (names.len() * 2 > dumps.len() && series::is_one_job(dumps));
+    let is_one_job =
+        names.len() == 1 || (names.len() * 2 > dumps.len() && series::is_one_job(dumps));
     let backup = |dump: &Dump| match is_one_job || dump.of.series == newest || dump.is_empty() {
         true => dump.backup(),
-        false => Backup { size: None, files: None, ..dump.backup() },
+        false => Backup {
+            size: None,
+            files: None,
+            ..dump.backup()
+        },
     };
     let is_alone = dumps.iter().filter(|dump| dump.of.series == newest).count() == 1;
     let sizes_vary = is_incremental(newest) || (is_alone && !is_one_job);
-    Item { backups: dumps.iter().map(backup).collect(), sizes_vary, ..Item::default() }
+    Item {
+        backups: dumps.iter().map(backup).collect(),
+        sizes_vary,
+        ..Item::default()
+    }
 }
 
-/// A single empty dump that was never seen with data cannot be missed as a part. It counts as the newest backup instead, so that the
-/// dump after it does not hide it.
+/// A single empty dump that was never seen with data cannot be missed as a part. It counts as the
+/// newest backup instead, so that the dump after it does not hide it.
 fn add_never_filled(item: &mut Item, dumps: &[Dump], regular: &BTreeMap<String, Regular>) {
-    let Some(newest) = item.backups.last().filter(|newest| !newest.is_empty()) else { return };
+    let Some(newest) = item.backups.last().filter(|newest| !newest.is_empty()) else {
+        return;
+    };
     let newest = newest.finished.as_second();
     let is_expected = |dump: &Dump| match regular.get(&dump.of.series) {
         Some(series) => series.size.is_none(),
         None => regular.is_empty() && is_dump(&dump.name) && newest - dump.time <= ONE_RUN,
     };
-    let is_single = |dump: &&Dump| dumps.iter().filter(|other| other.of.series == dump.of.series).count() == 1;
-    if let Some(dump) = dumps.iter().rev().filter(|dump| dump.is_empty() && is_expected(dump)).take(50).find(is_single)
+    let is_single = |dump: &&Dump| {
+        dumps
+            .iter()
+            .filter(|other| other.of.series == dump.of.series)
+            .count()
+            == 1
+    };
+    if let Some(dump) = dumps
+        .iter()
+        .rev()
+        .filter(|dump| dump.is_empty() && is_expected(dump))
+        .take(50)
+        .find(is_single)
     {
-        item.backups.push(Dump { time: newest + 1, ..dump.clone() }.backup());
+        item.backups.push(
+            Dump {
+                time: newest + 1,
+                ..dump.clone()
+            }
+            .backup(),
+        );
         item.problem = note(NOTHING_IN, [dump.name.as_str()].into_iter());
     }
 }
 
 /// Leaves only the size of the newest backup with data, and that some are empty.
 fn compare_with_nothing(backups: &mut [Backup]) {
-    for backup in backups.iter_mut().rev().filter(|backup| !backup.is_empty()).skip(1) {
+    for backup in backups
+        .iter_mut()
+        .rev()
+        .filter(|backup| !backup.is_empty())
+        .skip(1)
+    {
         (backup.size, backup.files) = (None, None);
     }
 }
@@ -196,6 +271,10 @@ fn compare_with_nothing(backups: &mut [Backup]) {
 /// A note with the first of some names; `None` if there are none.
 pub(super) fn note<'n>(about: &str, mut names: impl Iterator<Item = &'n str>) -> Option<String> {
     let first: Vec<&str> = names.by_ref().take(NAMED).collect();
-    let more = if names.next().is_some() { " and more" } else { "" };
+    let more = if names.next().is_some() {
+        " and more"
+    } else {
+        ""
+    };
     (!first.is_empty()).then(|| format!("{about} {}{more}", text::listed(first.into_iter())))
 }

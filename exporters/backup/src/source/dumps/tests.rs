@@ -27,21 +27,41 @@ struct Folder {
 }
 
 fn open(state: &tempfile::TempDir) -> Dumps {
-    Dumps::new(&Paths { root: "/".into(), state: state.path().into(), target: "x".into() })
+    Dumps::new(&Paths {
+        root: "/".into(),
+        state: state.path().into(),
+        target: "x".into(),
+    })
 }
 
 impl Folder {
     fn new(kept: i64) -> Folder {
         let state = tempfile::tempdir().unwrap();
-        let (dumps, files, parts, comparison) =
-            (open(&state), BTreeMap::new(), PartRecords::default(), Comparison::default());
-        Folder { state, dumps, files, kept, parts, comparison, last_good: None }
+        let (dumps, files, parts, comparison) = (
+            open(&state),
+            BTreeMap::new(),
+            PartRecords::default(),
+            Comparison::default(),
+        );
+        Folder {
+            state,
+            dumps,
+            files,
+            kept,
+            parts,
+            comparison,
+            last_good: None,
+        }
     }
 
     /// `DATE` in the name stands for the day.
     fn write(&mut self, name: &str, time: i64, size: u64) {
-        self.files.insert(name.replace("DATE", &at(time).strftime("%F").to_string()), (time, size));
-        self.files.retain(|_, (old, _)| time - *old < self.kept * DAY);
+        self.files.insert(
+            name.replace("DATE", &at(time).strftime("%F").to_string()),
+            (time, size),
+        );
+        self.files
+            .retain(|_, (old, _)| time - *old < self.kept * DAY);
     }
 
     /// What would be told at this time.
@@ -50,9 +70,15 @@ impl Folder {
             written: Some(at(*time)),
             ..Dump::new(name.clone(), at(*time), Some(*size))
         };
-        let reading = self.dumps.reading(self.files.iter().map(dump).collect(), at(now));
+        let reading = self
+            .dumps
+            .reading(self.files.iter().map(dump).collect(), at(now));
         let day = Duration::from_secs(86_400);
-        let expected = Expectation { schedule: Schedule::Every(day), grace: day / 3, since: at(START) };
+        let expected = Expectation {
+            schedule: Schedule::Every(day),
+            grace: day / 3,
+            since: at(START),
+        };
         let (status, good) = Status::compared(&reading.items[""], &expected, &self.comparison);
         self.parts.update(good.into_iter());
         self.comparison.remembered = status.baseline;
@@ -65,14 +91,25 @@ impl Folder {
             ("empty", is_empty),
             ("shrunk", status.has_shrunk() && !is_empty),
         ];
-        let parts = self.parts.states().filter(|(.., state)| *state != PartState::Present);
-        let own = own.iter().filter(|(_, is_so)| *is_so).map(|(word, _)| (*word).to_owned());
-        own.chain(parts.map(|(name, _, state)| format!("{name} {}", state.word()))).collect()
+        let parts = self
+            .parts
+            .states()
+            .filter(|(.., state)| *state != PartState::Present);
+        let own = own
+            .iter()
+            .filter(|(_, is_so)| *is_so)
+            .map(|(word, _)| (*word).to_owned());
+        own.chain(parts.map(|(name, _, state)| format!("{name} {}", state.word())))
+            .collect()
     }
 
-    /// Writes the files of some nights, ten minutes apart, and reads after each and at noon. Returns all that is told, with the first
-    /// night of it. The exporter is restarted every day.
-    fn nights(&mut self, nights: std::ops::Range<i64>, files: impl Fn(i64) -> Vec<(&'static str, u64)>) -> Vec<String> {
+    /// Writes the files of some nights, ten minutes apart, and reads after each and at noon.
+    /// Returns all that is told, with the first night of it. The exporter is restarted every day.
+    fn nights(
+        &mut self,
+        nights: std::ops::Range<i64>,
+        files: impl Fn(i64) -> Vec<(&'static str, u64)>,
+    ) -> Vec<String> {
         let mut told = BTreeMap::new();
         for night in nights {
             let mut faults = Vec::new();
@@ -81,11 +118,16 @@ impl Folder {
                 faults.extend(self.faults(START + night * DAY + place * 600 + 300));
             }
             self.dumps = open(&self.state);
-            for fault in faults.into_iter().chain(self.faults(START + night * DAY + 10 * HOUR)) {
+            for fault in faults
+                .into_iter()
+                .chain(self.faults(START + night * DAY + 10 * HOUR))
+            {
                 told.entry(fault).or_insert(night);
             }
         }
-        told.iter().map(|(fault, night)| format!("{night}: {fault}")).collect()
+        told.iter()
+            .map(|(fault, night)| format!("{night}: {fault}"))
+            .collect()
     }
 }
 
@@ -99,20 +141,39 @@ fn a_dump_that_stops_or_becomes_empty_is_named_until_it_is_back() {
         for (place, broken) in [(0, None), (1, None), (1, Some(20))] {
             let mut folder = Folder::new(kept);
             assert_eq!(folder.nights(0..5, |_| both.to_vec()), NOTHING, "{both:?}");
-            let files = |_| [both[1 - place]].into_iter().chain(broken.map(|size| (both[place].0, size))).collect();
+            let files = |_| {
+                [both[1 - place]]
+                    .into_iter()
+                    .chain(broken.map(|size| (both[place].0, size)))
+                    .collect()
+            };
             let name = SeriesName::of(&both[place].0.replace("DATE", "2026-12-18")).series;
-            let fault = format!("{name} {}", if broken.is_some() { "empty" } else { "missing" });
-            assert_eq!(folder.nights(5..15, files), [format!("5: {fault}")], "{kept}");
+            let fault = format!(
+                "{name} {}",
+                if broken.is_some() { "empty" } else { "missing" }
+            );
+            assert_eq!(
+                folder.nights(5..15, files),
+                [format!("5: {fault}")],
+                "{kept}"
+            );
             assert_eq!(folder.faults(START + 14 * DAY + 11 * HOUR), [fault]);
             folder.nights(15..16, |_| both.to_vec());
-            assert_eq!(folder.nights(16..20, |_| both.to_vec()), NOTHING, "{both:?} {place} {broken:?} {kept}");
+            assert_eq!(
+                folder.nights(16..20, |_| both.to_vec()),
+                NOTHING,
+                "{both:?} {place} {broken:?} {kept}"
+            );
         }
     }
 }
 
 #[test]
 fn what_was_broken_before_the_first_reading_is_named() {
-    for (nights, size, expected) in [(0..3, SMALL, "wiki-*.sql missing"), (0..63, 20, "wiki-*.sql empty")] {
+    for (nights, size, expected) in [
+        (0..3, SMALL, "wiki-*.sql missing"),
+        (0..63, 20, "wiki-*.sql empty"),
+    ] {
         let mut folder = Folder::new(1000);
         (0..63).for_each(|night| folder.write(DATED[0].0, START + night * DAY, LARGE));
         nights.for_each(|night| folder.write(DATED[1].0, START + night * DAY + 60, size));
@@ -126,7 +187,11 @@ fn a_dump_that_is_overwritten_and_never_had_data_is_not_hidden_by_the_next() {
     for night in 0..4 {
         folder.write("wiki.sql.gz", START + night * DAY, 20);
         folder.write("shop.sql.gz", START + night * DAY + 60, LARGE);
-        assert_eq!(folder.faults(START + night * DAY + HOUR), ["empty"], "{night}");
+        assert_eq!(
+            folder.faults(START + night * DAY + HOUR),
+            ["empty"],
+            "{night}"
+        );
     }
 }
 
@@ -142,24 +207,52 @@ fn ordinary_folders_raise_no_alarm() {
             3 => vec![("incr-DATE.tar.gz", 45)],
             _ => vec![("incr-DATE.tar.gz", changed(night))],
         }),
-        ("weekly beside daily", |night| DATED[usize::from(night % 7 != 0)..].to_vec()),
-        ("weekly instead of daily", |night| vec![DATED[usize::from(night % 7 != 3)]]),
-        ("working days", |night| DATED[..if (night + 2) % 7 < 5 && night > 0 || night == 0 { 2 } else { 1 }].to_vec()),
+        ("weekly beside daily", |night| {
+            DATED[usize::from(night % 7 != 0)..].to_vec()
+        }),
+        ("weekly instead of daily", |night| {
+            vec![DATED[usize::from(night % 7 != 3)]]
+        }),
+        ("working days", |night| {
+            DATED[..if (night + 2) % 7 < 5 && night > 0 || night == 0 {
+                2
+            } else {
+                1
+            }]
+                .to_vec()
+        }),
         ("made by hand", |night| match night {
             1 => vec![DATED[0], ("before-upgrade.sql", 100)],
             9 | 10 => vec![DATED[0], ("test.sql", 0)][..usize::from(night == 9) + 1].to_vec(),
             12 | 30 => vec![DATED[0], ("manual-DATE.sql", 5 * LARGE)],
             _ => vec![DATED[0]],
         }),
-        ("renamed", |night| vec![(if night < 10 { "db-DATE.sql.gz" } else { "shop-DATE.sql.zst" }, LARGE)]),
-        ("split", |_| vec![("home-DATE.tar.gz.001", LARGE), ("home-DATE.tar.gz.002", 100)]),
+        ("renamed", |night| {
+            vec![(
+                if night < 10 {
+                    "db-DATE.sql.gz"
+                } else {
+                    "shop-DATE.sql.zst"
+                },
+                LARGE,
+            )]
+        }),
+        ("split", |_| {
+            vec![
+                ("home-DATE.tar.gz.001", LARGE),
+                ("home-DATE.tar.gz.002", 100),
+            ]
+        }),
     ];
     for (about, files) in folders {
         for kept in [7, 1000] {
             let mut folder = Folder::new(kept);
             // It takes a week to learn a weekend.
             let first = folder.nights(0..8, files);
-            assert!(first.is_empty() || about == "working days", "{about}, {kept}: {first:?}");
+            assert!(
+                first.is_empty() || about == "working days",
+                "{about}, {kept}: {first:?}"
+            );
             assert_eq!(folder.nights(8..32, files), NOTHING, "{about}, {kept}");
         }
     }
@@ -167,34 +260,61 @@ fn ordinary_folders_raise_no_alarm() {
 
 #[test]
 fn full_and_incremental_backups_with_one_name_are_known_by_their_sizes() {
-    let size = |night: i64| if night % 7 == 0 { LARGE } else { SMALL * (1 + night.unsigned_abs() % 3 * 4) };
+    let size = |night: i64| {
+        if night % 7 == 0 {
+            LARGE
+        } else {
+            SMALL * (1 + night.unsigned_abs() % 3 * 4)
+        }
+    };
     for kept in [7, 1000] {
         let mut folder = Folder::new(kept);
         (0..7).for_each(|night| folder.write("home-DATE.tar", START + night * DAY, size(night)));
-        assert_eq!(folder.nights(7..23, |night| vec![("home-DATE.tar", size(night))]), NOTHING);
+        assert_eq!(
+            folder.nights(7..23, |night| vec![("home-DATE.tar", size(night))]),
+            NOTHING
+        );
     }
 }
 
 #[test]
 fn a_full_backup_that_stops_is_named() {
-    let files =
-        |night| vec![if night % 7 == 0 && night < 20 { ("full-DATE.tar", LARGE) } else { ("inc-DATE.tar", SMALL) }];
-    assert_eq!(Folder::new(1000).nights(0..26, files), ["23: full-*.tar missing"]);
+    let files = |night| {
+        vec![if night % 7 == 0 && night < 20 {
+            ("full-DATE.tar", LARGE)
+        } else {
+            ("inc-DATE.tar", SMALL)
+        }]
+    };
+    assert_eq!(
+        Folder::new(1000).nights(0..26, files),
+        ["23: full-*.tar missing"]
+    );
 }
 
 #[test]
 fn a_single_job_that_breaks_is_noticed_whatever_its_names() {
     const RANDOM: [&str; 6] = ["kq.tar", "xb.tar", "rr.tar", "ma.tar", "zu.tar", "pt.tar"];
     for names in [["db-DATE.tar"; 6], RANDOM] {
-        let files =
-            |night: i64| vec![(names[usize::try_from(night).unwrap()], if night < 5 { LARGE } else { LARGE / 3 })];
+        let files = |night: i64| {
+            vec![(
+                names[usize::try_from(night).unwrap()],
+                if night < 5 { LARGE } else { LARGE / 3 },
+            )]
+        };
         assert_eq!(Folder::new(1000).nights(0..6, files), ["5: shrunk"]);
     }
     // It does not become usual, and a note that somebody has left is no backup.
     let mut folder = Folder::new(7);
     folder.nights(0..5, |_| vec![DATED[0]]);
-    folder.nights(5..30, |night| vec![(DATED[0].0, 400 + night.unsigned_abs() % 3)]);
-    assert!(folder.faults(START + 30 * DAY).contains(&"shrunk".to_owned()));
+    folder.nights(5..30, |night| {
+        vec![(DATED[0].0, 400 + night.unsigned_abs() % 3)]
+    });
+    assert!(
+        folder
+            .faults(START + 30 * DAY)
+            .contains(&"shrunk".to_owned())
+    );
     let mut folder = Folder::new(1000);
     folder.nights(0..5, |_| vec![DATED[0]]);
     assert_eq!(folder.nights(5..6, |_| vec![("todo.txt", 50)]), ["5: late"]);
@@ -209,7 +329,11 @@ fn a_file_that_grows_is_judged_when_it_is_whole() {
             let night = START + 5 * DAY;
             for (minutes, size) in [(0, 0), (1, 100), (5, last)] {
                 folder.write(name, night + minutes * 60, size);
-                assert_eq!(folder.faults(night + minutes * 60 + 2), NOTHING, "{name} {size}");
+                assert_eq!(
+                    folder.faults(night + minutes * 60 + 2),
+                    NOTHING,
+                    "{name} {size}"
+                );
             }
             let mut faults = folder.faults(night + 15 * 60);
             // The only good one was overwritten.

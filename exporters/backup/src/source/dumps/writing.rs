@@ -15,7 +15,8 @@ const BRIEFLY: i64 = 60;
 /// What the last reading showed.
 #[derive(Default)]
 pub(super) struct Writing {
-    /// The size of what was written to lately, by name, and whether it has grown. `None` before the first reading.
+    /// The size of what was written to lately, by name, and whether it has grown. `None` before the
+    /// first reading.
     recent: Option<BTreeMap<String, (Option<u64>, bool)>>,
     /// The newest one of each series that was taken for a backup.
     taken: BTreeMap<String, Dump>,
@@ -27,21 +28,29 @@ impl Writing {
     pub(super) fn leave_out(&mut self, dumps: &mut Vec<Dump>, now: Timestamp) -> Vec<String> {
         let (mut recent, mut names, mut kept) = (BTreeMap::new(), Vec::new(), Vec::<Dump>::new());
         for dump in dumps.drain(..) {
-            let age = dump.written.map_or(i64::MAX, |written| (now.as_second() - written.as_second()).abs());
+            let age = dump.written.map_or(i64::MAX, |written| {
+                (now.as_second() - written.as_second()).abs()
+            });
             if age >= QUIET {
                 kept.push(dump);
                 continue;
             }
             let seen = self.recent.as_ref().map(|recent| recent.get(&dump.name));
-            let has_grown = seen.flatten().is_some_and(|(size, has_grown)| *has_grown || dump.size > *size);
-            let is_new = age < BRIEFLY && seen.is_some_and(|seen| seen.is_none_or(|(size, _)| dump.size != *size));
+            let has_grown = seen
+                .flatten()
+                .is_some_and(|(size, has_grown)| *has_grown || dump.size > *size);
+            let is_new = age < BRIEFLY
+                && seen.is_some_and(|seen| seen.is_none_or(|(size, _)| dump.size != *size));
             recent.insert(dump.name.clone(), (dump.size, has_grown));
             let taken = self.taken.get(&dump.of.series);
-            let before = kept.iter().rfind(|before| before.of.series == dump.of.series && !before.is_empty());
+            let before = kept
+                .iter()
+                .rfind(|before| before.of.series == dump.of.series && !before.is_empty());
             // Nothing but time shows that a folder is complete.
             let is_folder = dump.files.is_some() && !dump.is_empty();
             if (is_folder || has_grown || is_new) && is_small(&dump, before.or(taken)) {
-                // It is being overwritten, or it was taken for whole too early. Without it, it would count as deleted.
+                // It is being overwritten, or it was taken for whole too early. Without it, it
+                // would count as deleted.
                 kept.extend(taken.filter(|taken| taken.name == dump.name).cloned());
                 names.push(dump.name);
             } else {
@@ -50,20 +59,28 @@ impl Writing {
         }
         kept.sort_by_key(|dump| dump.time);
         let newest = kept.iter().rev().take(200).rev();
-        self.taken = newest.map(|dump| (dump.of.series.clone(), dump.clone())).collect();
+        self.taken = newest
+            .map(|dump| (dump.of.series.clone(), dump.clone()))
+            .collect();
         (*dumps, self.recent, self.is_waiting) = (kept, Some(recent), !names.is_empty());
         names
     }
 
     /// When to look again.
     pub(super) fn next_in(&self) -> Option<Duration> {
-        self.is_waiting.then_some(Duration::from_secs(BRIEFLY.unsigned_abs()))
+        self.is_waiting
+            .then_some(Duration::from_secs(BRIEFLY.unsigned_abs()))
     }
 }
 
-/// Whether it would be called empty or shrunken, with some room for the difference between the last one and what is usual.
+/// Whether it would be called empty or shrunken, with some room for the difference between the last
+/// one and what is usual.
 fn is_small(dump: &Dump, before: Option<&Dump>) -> bool {
-    let fell =
-        |now: Option<u64>, before: Option<u64>| now.zip(before).is_some_and(|(now, before)| now < before / 4 * 3);
-    dump.is_empty() || before.is_some_and(|before| fell(dump.size, before.size) || fell(dump.files, before.files))
+    let fell = |now: Option<u64>, before: Option<u64>| {
+        now.zip(before)
+            .is_some_and(|(now, before)| now < before / 4 * 3)
+    };
+    dump.is_empty()
+        || before
+            .is_some_and(|before| fell(dump.size, before.size) || fell(dump.files, before.files))
 }

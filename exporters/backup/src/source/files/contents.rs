@@ -17,7 +17,8 @@ use crate::source::dumps::Dump;
 const MOST_DUMPS: usize = 50;
 /// A folder in which nothing has changed for so long is complete.
 const QUIET: SignedDuration = SignedDuration::from_mins(10);
-/// A job may write into the newest folder again. If that has more entries than [`CHEAP`], it is read only so often.
+/// A job may write into the newest folder again. If that has more entries than [`CHEAP`], it is
+/// read only so often.
 const AGAIN: SignedDuration = SignedDuration::from_hours(1);
 const CHEAP: usize = 1000;
 
@@ -47,7 +48,11 @@ fn stamp(metadata: &Metadata) -> (u64, i64, i64) {
 
 impl Contents {
     pub(super) fn read(folder: &Path, own: &Metadata, budget: Budget, now: Timestamp) -> Contents {
-        let mut contents = Contents { stamp: stamp(own), read: now, ..Contents::default() };
+        let mut contents = Contents {
+            stamp: stamp(own),
+            read: now,
+            ..Contents::default()
+        };
         contents.add_times(own);
         let unread = walk(folder, true, budget, |entry, metadata| {
             contents.entries += 1;
@@ -57,13 +62,21 @@ impl Contents {
                 contents.add_file(&entry.file_name().to_string_lossy(), metadata, is_at_top);
             }
         });
-        Contents { unread: unread.unwrap_or_else(|failure| Some(chain(&failure))), ..contents }
+        Contents {
+            unread: unread.unwrap_or_else(|failure| Some(chain(&failure))),
+            ..contents
+        }
     }
 
     fn add_times(&mut self, metadata: &Metadata) {
         let is_past = |time: &Timestamp| time.duration_since(self.read) <= FAST_CLOCK;
-        self.written = Some(modified(metadata)).filter(is_past).unwrap_or_default().max(self.written);
-        let changed = Timestamp::from_second(metadata.ctime()).ok().filter(is_past);
+        self.written = Some(modified(metadata))
+            .filter(is_past)
+            .unwrap_or_default()
+            .max(self.written);
+        let changed = Timestamp::from_second(metadata.ctime())
+            .ok()
+            .filter(is_past);
         self.changed = changed.map_or(0, Timestamp::as_second).max(self.changed);
     }
 
@@ -75,16 +88,19 @@ impl Contents {
         if is_at_top && is_dump(name) && self.dumps.len() < MOST_DUMPS {
             self.dumps.push((name.to_owned(), size, modified(metadata)));
         }
-        self.size = self.size.saturating_add(if holds_nothing(name, size) { 0 } else { size });
+        self.size = self
+            .size
+            .saturating_add(if holds_nothing(name, size) { 0 } else { size });
         self.files += 1;
     }
 
     /// Whether the folder need not be read again.
     pub(super) fn is_current(&self, own: &Metadata, is_newest: bool, now: Timestamp) -> bool {
         let age = now.duration_since(self.read).abs();
-        let was_quiet =
-            self.read.duration_since(self.written) >= QUIET && self.read.as_second() - self.changed >= QUIET.as_secs();
-        let is_due = is_newest && (!was_quiet || (self.entries < CHEAP && self.unread.is_none()) || age >= AGAIN);
+        let was_quiet = self.read.duration_since(self.written) >= QUIET
+            && self.read.as_second() - self.changed >= QUIET.as_secs();
+        let is_due = is_newest
+            && (!was_quiet || (self.entries < CHEAP && self.unread.is_none()) || age >= AGAIN);
         // An older one that was not complete is read once more.
         let was_early = !was_quiet && age >= QUIET;
         self.stamp == stamp(own) && !is_due && !was_early
@@ -95,26 +111,50 @@ impl Contents {
         self.unread.is_none().then_some(self.size)
     }
 
-    /// Its files if they are all dumps, so that each is compared with those of its name. Otherwise the folder as one.
-    pub(super) fn dumps(&self, name: &str, finished: Timestamp, period: Option<Period>) -> Vec<Dump> {
+    /// Its files if they are all dumps, so that each is compared with those of its name. Otherwise
+    /// the folder as one.
+    pub(super) fn dumps(
+        &self,
+        name: &str,
+        finished: Timestamp,
+        period: Option<Period>,
+    ) -> Vec<Dump> {
         let dump = |name, finished, size, files, written| {
             let mut dump = Dump::new(name, finished, size);
             (dump.files, dump.written) = (files, Some(written));
             dump
         };
-        if self.size().is_none_or(|size| size == 0) || u64::try_from(self.dumps.len()) != Ok(self.files) {
-            let files = self.size().map(|size| if size == 0 { 0 } else { self.files });
-            return vec![dump(name.to_owned(), finished, self.size(), files, self.written)];
+        if self.size().is_none_or(|size| size == 0)
+            || u64::try_from(self.dumps.len()) != Ok(self.files)
+        {
+            let files = self
+                .size()
+                .map(|size| if size == 0 { 0 } else { self.files });
+            return vec![dump(
+                name.to_owned(),
+                finished,
+                self.size(),
+                files,
+                self.written,
+            )];
         }
         let file = |(file, size, time): &(String, u64, Timestamp)| {
             let is_of_day = period.is_some_and(|period| (period.from..=period.to).contains(time));
-            dump(format!("{name}/{file}"), if is_of_day { *time } else { finished }, Some(*size), Some(1), *time)
+            dump(
+                format!("{name}/{file}"),
+                if is_of_day { *time } else { finished },
+                Some(*size),
+                Some(1),
+                *time,
+            )
         };
         self.dumps.iter().map(file).collect()
     }
 
     /// Why its size is not known.
     pub(super) fn note(&self, name: &str) -> Option<String> {
-        self.unread.as_ref().map(|why| format!("It is not known whether {name} is empty or has shrunk: {why}"))
+        self.unread
+            .as_ref()
+            .map(|why| format!("It is not known whether {name} is empty or has shrunk: {why}"))
     }
 }

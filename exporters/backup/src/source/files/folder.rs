@@ -19,7 +19,8 @@ use crate::source::dumps::{Dump, Dumps, note};
 
 /// At least so many of the newest files of a folder are kept in memory.
 pub(super) const KEPT: usize = 500;
-/// So many of the newest folders are read to their end. Of the others it is enough to know that they are not empty.
+/// So many of the newest folders are read to their end. Of the others it is enough to know that
+/// they are not empty.
 const MEASURED: usize = 10;
 const GLANCE: usize = 64;
 
@@ -49,7 +50,11 @@ struct Entry {
 
 impl Folder {
     pub(super) fn new(dumps: Dumps) -> Folder {
-        Folder { dumps, contents: BTreeMap::new(), looked_at: 0 }
+        Folder {
+            dumps,
+            contents: BTreeMap::new(),
+            looked_at: 0,
+        }
     }
 
     pub(super) fn read(
@@ -64,8 +69,16 @@ impl Folder {
         let incomplete = walk(path, false, budget, |entry, metadata| {
             let name = entry.file_name().to_string_lossy().into_owned();
             let period = filter.period(&name, metadata, &zone);
-            let finished = period.flatten().map_or_else(|| modified(metadata), |period| within(period, metadata, now));
-            let entry = Entry { name, finished, period: period.flatten(), metadata: metadata.clone() };
+            let finished = period.flatten().map_or_else(
+                || modified(metadata),
+                |period| within(period, metadata, now),
+            );
+            let entry = Entry {
+                name,
+                finished,
+                period: period.flatten(),
+                metadata: metadata.clone(),
+            };
             match period {
                 Some(_) => is_excerpt |= keep_newest(&mut entries, entry, KEPT),
                 None => _ = keep_newest(&mut others, entry, 4),
@@ -73,24 +86,50 @@ impl Folder {
         })?;
         entries.sort_by_key(|entry| std::cmp::Reverse(entry.finished));
         others.sort_by_key(|entry| std::cmp::Reverse(entry.finished));
-        let (folders, files): (Vec<Entry>, Vec<Entry>) = entries.into_iter().partition(|entry| entry.metadata.is_dir());
+        let (folders, files): (Vec<Entry>, Vec<Entry>) = entries
+            .into_iter()
+            .partition(|entry| entry.metadata.is_dir());
         let mut dumps = self.folders(path, &folders, filter, budget, now);
-        dumps.extend(files.into_iter().map(|Entry { name, finished, metadata, .. }| {
-            let mut dump = Dump::new(name, finished, Some(metadata.len()));
-            dump.written = Some(modified(&metadata));
-            dump
-        }));
-        let nothing = dumps.is_empty().then(|| note(&filter.about_nothing(), others.iter().map(|entry| &*entry.name)));
+        dumps.extend(files.into_iter().map(
+            |Entry {
+                 name,
+                 finished,
+                 metadata,
+                 ..
+             }| {
+                let mut dump = Dump::new(name, finished, Some(metadata.len()));
+                dump.written = Some(modified(&metadata));
+                dump
+            },
+        ));
+        let nothing = dumps.is_empty().then(|| {
+            note(
+                &filter.about_nothing(),
+                others.iter().map(|entry| &*entry.name),
+            )
+        });
         let mut reading = self.dumps.reading(dumps, now);
         reading.notes.extend(nothing.flatten());
-        reading.notes.extend(folders.first().and_then(|newest| self.contents.get(&newest.name)?.note(&newest.name)));
-        for item in reading.items.values_mut().filter(|_| is_excerpt || incomplete.is_some()) {
+        reading.notes.extend(
+            folders
+                .first()
+                .and_then(|newest| self.contents.get(&newest.name)?.note(&newest.name)),
+        );
+        for item in reading
+            .items
+            .values_mut()
+            .filter(|_| is_excerpt || incomplete.is_some())
+        {
             (item.is_excerpt, item.count) = (true, None);
         }
-        Ok(Reading { incomplete, ..reading })
+        Ok(Reading {
+            incomplete,
+            ..reading
+        })
     }
 
-    /// Looks into folders, newest first. Those that were left for lack of time have their turn at the next reading.
+    /// Looks into folders, newest first. Those that were left for lack of time have their turn at
+    /// the next reading.
     fn folders(
         &mut self,
         path: &Path,
@@ -99,15 +138,36 @@ impl Folder {
         budget: Budget,
         now: Timestamp,
     ) -> Vec<Dump> {
-        let (began, mut known, mut dumps) = (Clock::now(), std::mem::take(&mut self.contents), Vec::new());
+        let (began, mut known, mut dumps) =
+            (Clock::now(), std::mem::take(&mut self.contents), Vec::new());
         self.looked_at = 0;
-        for (place, Entry { name, finished, period, metadata }) in folders.iter().enumerate() {
-            let known = known.remove(name).filter(|known| known.is_current(metadata, place == 0, now));
+        for (
+            place,
+            Entry {
+                name,
+                finished,
+                period,
+                metadata,
+            },
+        ) in folders.iter().enumerate()
+        {
+            let known = known
+                .remove(name)
+                .filter(|known| known.is_current(metadata, place == 0, now));
             let has_time = self.looked_at < budget.entries && began.elapsed() < budget.time;
             let is_put_off = known.is_none() && place < MEASURED && !has_time;
             let contents = known.unwrap_or_else(|| {
-                let entries = if place < MEASURED && has_time { budget.entries } else { GLANCE };
-                let contents = Contents::read(&path.join(name), metadata, Budget { entries, ..budget }, now);
+                let entries = if place < MEASURED && has_time {
+                    budget.entries
+                } else {
+                    GLANCE
+                };
+                let contents = Contents::read(
+                    &path.join(name),
+                    metadata,
+                    Budget { entries, ..budget },
+                    now,
+                );
                 self.looked_at += contents.entries;
                 contents
             });
@@ -123,10 +183,14 @@ impl Folder {
 }
 
 impl Filter {
-    /// `None` for what is no backup; else the time in its name, if it has one. Folders count only if there is a format.
+    /// `None` for what is no backup; else the time in its name, if it has one. Folders count only
+    /// if there is a format.
     #[expect(clippy::option_option, reason = "as `DatedName::read`")]
     fn period(&self, name: &str, metadata: &Metadata, zone: &TimeZone) -> Option<Option<Period>> {
-        let is_meant = match (self.name.as_ref().is_some_and(DatedName::is_explicit), metadata.is_dir()) {
+        let is_meant = match (
+            self.name.as_ref().is_some_and(DatedName::is_explicit),
+            metadata.is_dir(),
+        ) {
             (_, false) if !metadata.is_file() || metadata.len() < self.min_size => false,
             (true, _) => true,
             (false, true) => {
@@ -137,11 +201,18 @@ impl Filter {
             }
             (false, false) => !is_no_backup(name),
         };
-        self.name.as_ref().map_or(Some(None), |format| format.read(name, zone)).filter(|_| is_meant)
+        self.name
+            .as_ref()
+            .map_or(Some(None), |format| format.read(name, zone))
+            .filter(|_| is_meant)
     }
 
     fn about_nothing(&self) -> String {
-        let size = if self.min_size > 0 { " and `min-size`" } else { "" };
+        let size = if self.min_size > 0 {
+            " and `min-size`"
+        } else {
+            ""
+        };
         match &self.name {
             Some(name) => format!("Nothing matches `name: {}`{size}. The directory has:", name.as_str()),
             None if self.min_size > 0 => "No backup has `min-size`. The directory has:".to_owned(),
@@ -162,11 +233,20 @@ fn keep_newest(entries: &mut Vec<Entry>, entry: Entry, kept: usize) -> bool {
     is_full
 }
 
-/// When a backup was complete that has a date in its name. Its own time says the hour, if it is of that day: for a file when it
-/// was last written, for a folder when it was last changed here, because tools such as rsync give it the time that the original
-/// has. Otherwise it was at the latest at the end of that day.
+/// When a backup was complete that has a date in its name. Its own time says the hour, if it is of
+/// that day: for a file when it was last written, for a folder when it was last changed here,
+/// because tools such as rsync give it the time that the original has. Otherwise it was at the
+/// latest at the end of that day.
 fn within(period: Period, metadata: &Metadata, now: Timestamp) -> Timestamp {
     let changed = || Timestamp::from_second(metadata.ctime()).unwrap_or_default();
-    let own = if metadata.is_dir() { changed() } else { modified(metadata) };
-    if (period.from..=period.to).contains(&own) { own } else { period.to.min(now).max(period.from) }
+    let own = if metadata.is_dir() {
+        changed()
+    } else {
+        modified(metadata)
+    };
+    if (period.from..=period.to).contains(&own) {
+        own
+    } else {
+        period.to.min(now).max(period.from)
+    }
 }

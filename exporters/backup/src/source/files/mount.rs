@@ -15,7 +15,8 @@ pub(super) struct Mount {
 }
 
 impl Mount {
-    /// Whether a folder has no backups because its disk is away. `has_no_file`: there are only empty folders below it.
+    /// Whether a folder has no backups because its disk is away. `has_no_file`: there are only
+    /// empty folders below it.
     pub(super) fn is_away(&mut self, folder: &Path, has_backups: bool, has_no_file: bool) -> bool {
         let device = |folder: &Path| fs::metadata(folder).ok().map(|metadata| metadata.dev());
         let own = device(folder);
@@ -35,5 +36,9 @@ impl Mount {
 /// Whether a folder has nothing but hidden files, with which people mark a mount point.
 fn is_bare(folder: &Path) -> bool {
     let is_hidden = |entry: fs::DirEntry| entry.file_name().as_encoded_bytes().starts_with(b".");
-    fs::read_dir(folder).is_ok_and(|entries| entries.take(MOST_ENTRIES).all(|entry| entry.is_ok_and(is_hidden)))
+    fs::read_dir(folder).is_ok_and(|entries| {
+        entries
+            .take(MOST_ENTRIES)
+            .all(|entry| entry.is_ok_and(is_hidden))
+    })
 }

@@ -10,7 +10,10 @@ use super::*;
 
 mod content;
 
-const ALL: Budget = Budget { entries: usize::MAX, time: Duration::MAX };
+const ALL: Budget = Budget {
+    entries: usize::MAX,
+    time: Duration::MAX,
+};
 /// 2026-12-18 12:00 UTC.
 const NOON: i64 = 1_797_595_200;
 
@@ -23,11 +26,22 @@ fn config(keys: &str) -> Result<Config, String> {
 }
 
 fn open(root: &Path, keys: &str) -> Files {
-    Files::new(&config(keys).unwrap(), &Paths { root: root.into(), state: root.join(".state"), target: "x".into() })
+    Files::new(
+        &config(keys).unwrap(),
+        &Paths {
+            root: root.into(),
+            state: root.join(".state"),
+            target: "x".into(),
+        },
+    )
 }
 
 fn reading(folder: &Path, keys: &str, budget: Budget) -> Result<Reading, Failure> {
-    Files { budget, ..open(folder, keys) }.read(at(NOON))
+    Files {
+        budget,
+        ..open(folder, keys)
+    }
+    .read(at(NOON))
 }
 
 fn read(folder: &Path, keys: &str) -> Result<Vec<Backup>, Failure> {
@@ -42,7 +56,8 @@ fn write(path: &Path, text: &str, seconds: u64) {
 
 fn set_time(path: &Path, seconds: u64) {
     let file = fs::OpenOptions::new().read(true).open(path).unwrap();
-    file.set_modified(UNIX_EPOCH + Duration::from_secs(seconds)).unwrap();
+    file.set_modified(UNIX_EPOCH + Duration::from_secs(seconds))
+        .unwrap();
 }
 
 #[test]
@@ -53,7 +68,12 @@ fn a_marker_says_when_the_job_ended() {
     let backups = read(folder.path(), "marker: /done").unwrap();
     assert_eq!(backups, [Backup::new(at(1000), Outcome::Ok)]);
     assert!(backups[0].is_good());
-    assert_eq!(read(folder.path(), "marker: /unmounted/done").unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(
+        read(folder.path(), "marker: /unmounted/done")
+            .unwrap_err()
+            .kind,
+        FailureKind::Absent
+    );
 }
 
 /// A copy of a file keeps its content, whenever it was made.
@@ -62,7 +82,10 @@ fn a_canary_says_how_old_the_copied_data_is() {
     let folder = tempfile::tempdir().unwrap();
     assert_eq!(read(folder.path(), "canary: /canary").unwrap(), []);
     write(&folder.path().join("canary"), "1000\n", 2000);
-    assert_eq!(read(folder.path(), "canary: /canary").unwrap(), [Backup::new(at(1000), Outcome::Ok)]);
+    assert_eq!(
+        read(folder.path(), "canary: /canary").unwrap(),
+        [Backup::new(at(1000), Outcome::Ok)]
+    );
     write(&folder.path().join("canary"), "soon\n", 2000);
     let failure = read(folder.path(), "canary: /canary").unwrap_err();
     assert_eq!(failure.kind, FailureKind::Malformed);
@@ -78,11 +101,27 @@ fn the_files_of_a_folder_are_its_backups() {
     symlink("a.dump", folder.path().join("dumps/latest")).unwrap();
     let mut backups = read(folder.path(), "newest-in: /dumps").unwrap();
     backups.sort_by_key(|backup| backup.finished);
-    assert_eq!(backups.iter().map(Backup::is_good).collect::<Vec<_>>(), [true, false]);
-    assert_eq!(read(folder.path(), "{newest-in: /dumps, min-size: 5}").unwrap().len(), 1);
+    assert_eq!(
+        backups.iter().map(Backup::is_good).collect::<Vec<_>>(),
+        [true, false]
+    );
+    assert_eq!(
+        read(folder.path(), "{newest-in: /dumps, min-size: 5}")
+            .unwrap()
+            .len(),
+        1
+    );
     // A folder that is not there is most often one that is not mounted: nothing is known then.
-    assert_eq!(read(folder.path(), "newest-in: /gone").unwrap_err().kind, FailureKind::Absent);
-    assert!(reading(folder.path(), "newest-in: /dumps", ALL).unwrap().free_bytes.is_some_and(|free| free > 0));
+    assert_eq!(
+        read(folder.path(), "newest-in: /gone").unwrap_err().kind,
+        FailureKind::Absent
+    );
+    assert!(
+        reading(folder.path(), "newest-in: /dumps", ALL)
+            .unwrap()
+            .free_bytes
+            .is_some_and(|free| free > 0)
+    );
 }
 
 /// The clock of the machine that wrote it was wrong, and that must be seen: an alert looks for it.
@@ -98,7 +137,11 @@ fn a_time_in_the_future_stays_in_the_future() {
         ("marker: /dumps/a.dump", 4_000_000_000),
         ("canary: /canary", 4_000_000_000),
     ] {
-        assert_eq!(read(folder.path(), keys).unwrap()[0].finished, at(expected), "{keys}");
+        assert_eq!(
+            read(folder.path(), keys).unwrap()[0].finished,
+            at(expected),
+            "{keys}"
+        );
     }
     let named = read(folder.path(), "{newest-in: /days, name: '%Y-%m-%d'}").unwrap();
     assert!(named[0].finished > at(NOON + 1000 * 86_400), "{named:?}");
@@ -107,7 +150,9 @@ fn a_time_in_the_future_stays_in_the_future() {
 #[test]
 fn a_date_in_the_name_counts_more_than_the_time_of_the_file() {
     let folder = tempfile::tempdir().unwrap();
-    let day = |name: &str| Timestamp::to_zoned_datetime(name.parse().unwrap(), TimeZone::system()).timestamp();
+    let day = |name: &str| {
+        Timestamp::to_zoned_datetime(name.parse().unwrap(), TimeZone::system()).timestamp()
+    };
     let noon: u64 = day("2026-12-17T12:00:00Z").as_second().try_into().unwrap();
     write(&folder.path().join("dumps/pg-20261217.dump"), "1", noon);
     // Copied without its time, later.
@@ -117,24 +162,34 @@ fn a_date_in_the_name_counts_more_than_the_time_of_the_file() {
     backups.sort_by_key(|backup| backup.finished);
     let times: Vec<Timestamp> = backups.iter().map(|backup| backup.finished).collect();
     assert_eq!(times.len(), 2);
-    assert!(times[0] < at(NOON - 86_400) && times[1].as_second() == i64::try_from(noon).unwrap(), "{times:?}");
+    assert!(
+        times[0] < at(NOON - 86_400) && times[1].as_second() == i64::try_from(noon).unwrap(),
+        "{times:?}"
+    );
 }
 
 /// As a snapshot with rsync: the folder has the time of the original, but it was made today.
 #[test]
 fn a_dated_folder_is_as_old_as_its_name() {
     let folder = tempfile::tempdir().unwrap();
-    let now = Timestamp::try_from(fs::metadata(folder.path()).unwrap().modified().unwrap()).unwrap();
+    let now =
+        Timestamp::try_from(fs::metadata(folder.path()).unwrap().modified().unwrap()).unwrap();
     let today = now.to_zoned_datetime(TimeZone::system()).date();
     write(&folder.path().join(format!("days/{today}/file")), "1", 1000);
     let path = folder.path().join(format!("days/{today}"));
     set_time(&path, 0);
     let backups = read(folder.path(), "{newest-in: /days, name: '%Y-%m-%d'}").unwrap();
-    assert!(backups[0].finished.as_second() - now.as_second() < 60, "{backups:?}");
+    assert!(
+        backups[0].finished.as_second() - now.as_second() < 60,
+        "{backups:?}"
+    );
     assert_eq!((backups[0].size, backups[0].is_good()), (Some(1), true));
     // rsnapshot has no date in its names, and gives the newest folder its time.
     fs::rename(&path, folder.path().join("days/daily.0")).unwrap();
-    assert_eq!(read(folder.path(), "{newest-in: /days, name: daily.0}").unwrap()[0].finished, Timestamp::UNIX_EPOCH);
+    assert_eq!(
+        read(folder.path(), "{newest-in: /days, name: daily.0}").unwrap()[0].finished,
+        Timestamp::UNIX_EPOCH
+    );
 }
 
 #[test]
@@ -145,7 +200,11 @@ fn a_tree_is_one_copy_with_the_time_of_its_newest_file() {
     write(&folder.path().join("photos/c.jpg"), "1", 2000);
     symlink("..", folder.path().join("photos/2026/loop")).unwrap();
     let tree = "{newest-in: /photos, recursive: true}";
-    let expected = Backup { size: Some(9), files: Some(3), ..Backup::new(at(3000), Outcome::Ok) };
+    let expected = Backup {
+        size: Some(9),
+        files: Some(3),
+        ..Backup::new(at(3000), Outcome::Ok)
+    };
     assert_eq!(read(folder.path(), tree).unwrap(), [expected]);
 }
 
@@ -159,11 +218,41 @@ fn a_folder_that_is_too_large_is_read_in_part_and_says_so() {
     let newest = item.backups.iter().map(|backup| backup.finished).max();
     assert_eq!(newest, Some(at(1999)));
     for keys in ["newest-in: /dumps", "{newest-in: /dumps, recursive: true}"] {
-        let few = reading(folder.path(), keys, Budget { entries: 500, ..ALL }).unwrap();
-        assert!(few.incomplete.as_ref().unwrap().starts_with("stopped after 500 files"), "{few:?}");
-        assert_eq!((few.items[""].is_excerpt, few.items[""].backups[0].files), (true, None));
-        let short = reading(folder.path(), keys, Budget { time: Duration::ZERO, ..ALL }).unwrap();
-        assert!(short.incomplete.unwrap().starts_with("stopped after 0 files"));
+        let few = reading(
+            folder.path(),
+            keys,
+            Budget {
+                entries: 500,
+                ..ALL
+            },
+        )
+        .unwrap();
+        assert!(
+            few.incomplete
+                .as_ref()
+                .unwrap()
+                .starts_with("stopped after 500 files"),
+            "{few:?}"
+        );
+        assert_eq!(
+            (few.items[""].is_excerpt, few.items[""].backups[0].files),
+            (true, None)
+        );
+        let short = reading(
+            folder.path(),
+            keys,
+            Budget {
+                time: Duration::ZERO,
+                ..ALL
+            },
+        )
+        .unwrap();
+        assert!(
+            short
+                .incomplete
+                .unwrap()
+                .starts_with("stopped after 0 files")
+        );
     }
 }
 
@@ -171,12 +260,24 @@ fn a_folder_that_is_too_large_is_read_in_part_and_says_so() {
 fn the_folder_that_changed_last_is_read_first() {
     let folder = tempfile::tempdir().unwrap();
     for year in 2000..2100_u64 {
-        write(&folder.path().join(format!("photos/{year}/a.jpg")), "1", year);
+        write(
+            &folder.path().join(format!("photos/{year}/a.jpg")),
+            "1",
+            year,
+        );
         let changed = if year == 2042 { 5000 } else { year };
         set_time(&folder.path().join(format!("photos/{year}")), changed);
     }
     // The folders, and one file more.
-    let few = reading(folder.path(), "{newest-in: /photos, recursive: true}", Budget { entries: 101, ..ALL }).unwrap();
+    let few = reading(
+        folder.path(),
+        "{newest-in: /photos, recursive: true}",
+        Budget {
+            entries: 101,
+            ..ALL
+        },
+    )
+    .unwrap();
     assert_eq!(few.items[""].backups[0].finished, at(2042));
 }
 
@@ -186,7 +287,11 @@ fn a_folder_that_takes_long_is_not_read_again_at_once() {
     write(&folder.path().join("dumps/a"), "1", 1000);
     let mut files = open(folder.path(), "newest-in: /dumps");
     let first = files.read(at(NOON)).unwrap();
-    files.last = Some((first, gjallarhorn_service::Timestamp::now(), Duration::from_secs(60)));
+    files.last = Some((
+        first,
+        gjallarhorn_service::Timestamp::now(),
+        Duration::from_secs(60),
+    ));
     write(&folder.path().join("dumps/b"), "1", 2000);
     assert_eq!(files.read(at(NOON)).unwrap().items[""].backups.len(), 1);
     files.last.as_mut().unwrap().2 = Duration::ZERO;
@@ -199,7 +304,10 @@ fn keys_that_do_not_belong_together_are_refused() {
         ("{}", "expected one of `marker`"),
         ("{marker: /a, newest-in: /b}", "expected one of `marker`"),
         ("{canary: /a, min-size: 5}", "belong to `newest-in`"),
-        ("{newest-in: /a, recursive: true, name: '%Y'}", "cannot be used with `recursive`"),
+        (
+            "{newest-in: /a, recursive: true, name: '%Y'}",
+            "cannot be used with `recursive`",
+        ),
         ("{newest-in: /a, name: '%!'}", "is not a name format"),
     ] {
         let error = config(keys).unwrap_err();

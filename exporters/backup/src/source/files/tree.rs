@@ -1,4 +1,5 @@
-//! A folder with everything below it as one copy. It is as old as its newest file: when the origin last changed, or was last copied.
+//! A folder with everything below it as one copy. It is as old as its newest file: when the origin
+//! last changed, or was last copied.
 
 use std::path::Path;
 
@@ -11,8 +12,14 @@ use crate::model::{Backup, Item, Outcome, Reading};
 use crate::parse::file_name::{is_companion, is_unfinished};
 
 /// Reads a tree. The reading is blank if it has no file at all.
-pub(super) fn read(folder: &Path, min_size: u64, budget: Budget, now: Timestamp) -> Result<Reading, Failure> {
-    let (mut newest, mut ahead, mut size, mut files, mut is_blank) = (None, None, 0_u64, 0_u64, true);
+pub(super) fn read(
+    folder: &Path,
+    min_size: u64,
+    budget: Budget,
+    now: Timestamp,
+) -> Result<Reading, Failure> {
+    let (mut newest, mut ahead, mut size, mut files, mut is_blank) =
+        (None, None, 0_u64, 0_u64, true);
     let incomplete = walk(folder, true, budget, |entry, metadata| {
         is_blank &= metadata.is_dir();
         if !metadata.is_file() || metadata.len() < min_size {
@@ -23,9 +30,11 @@ pub(super) fn read(folder: &Path, min_size: u64, budget: Budget, now: Timestamp)
         if Some(time) <= newest {
             return;
         }
-        // The log of the job is written also when the job fails. Further down a log is data, and a hidden marker is meant to be new.
+        // The log of the job is written also when the job fails. Further down a log is data, and a
+        // hidden marker is meant to be new.
         let name = entry.file_name().to_string_lossy().into_owned();
-        let is_of_job = is_companion(&name) && !name.starts_with('.') && entry.path().parent() == Some(folder);
+        let is_of_job =
+            is_companion(&name) && !name.starts_with('.') && entry.path().parent() == Some(folder);
         match time.duration_since(now) > FAST_CLOCK {
             _ if is_of_job || is_unfinished(&name) => {}
             true => ahead = Some((time, entry.path())),
@@ -36,9 +45,24 @@ pub(super) fn read(folder: &Path, min_size: u64, budget: Budget, now: Timestamp)
     let (size, files) = (is_whole.then_some(size), is_whole.then_some(files));
     // If all are dated ahead, a clock is wrong, and the model says so.
     let time = newest.or(ahead.as_ref().map(|(time, _)| *time));
-    let backup = time.map(|time| Backup { size, files, ..Backup::new(time, Outcome::Ok) });
+    let backup = time.map(|time| Backup {
+        size,
+        files,
+        ..Backup::new(time, Outcome::Ok)
+    });
     // Whoever deletes the newest photo has not lost a backup.
-    let item = Item { backups: backup.into_iter().collect(), is_excerpt: true, ..Item::default() };
-    let notes = ahead.iter().map(|(time, path)| format!("Left out, because it is dated {time}: {}", path.display()));
-    Ok(Reading { is_blank: is_blank && is_whole, notes: notes.collect(), incomplete, ..Reading::of_one(item) })
+    let item = Item {
+        backups: backup.into_iter().collect(),
+        is_excerpt: true,
+        ..Item::default()
+    };
+    let notes = ahead
+        .iter()
+        .map(|(time, path)| format!("Left out, because it is dated {time}: {}", path.display()));
+    Ok(Reading {
+        is_blank: is_blank && is_whole,
+        notes: notes.collect(),
+        incomplete,
+        ..Reading::of_one(item)
+    })
 }

@@ -1,4 +1,5 @@
-//! Looks at every file of a folder, and stops when that takes too long: nobody's disk is worth more than the backup on it.
+//! Looks at every file of a folder, and stops when that takes too long: nobody's disk is worth more
+//! than the backup on it.
 
 use std::collections::BinaryHeap;
 use std::fs::{self, DirEntry, Metadata};
@@ -22,10 +23,12 @@ const MOST_FOLDERS: usize = 20_000;
 /// Folders that belong to the file system and only root may read.
 const NOT_OURS: &str = "lost+found";
 
-/// Calls `visit` with everything in `folder`, and in all folders below it if `recursive`. What it is called with is no link: a
-/// link has the time of nothing. Says what was left out; `None` if that is nothing.
+/// Calls `visit` with everything in `folder`, and in all folders below it if `recursive`. What it
+/// is called with is no link: a link has the time of nothing. Says what was left out; `None` if
+/// that is nothing.
 ///
-/// Folders that changed last are read first. If there is not enough time for all, the newest file is most likely in them.
+/// Folders that changed last are read first. If there is not enough time for all, the newest file
+/// is most likely in them.
 ///
 /// # Errors
 /// The folder itself cannot be read.
@@ -41,7 +44,11 @@ pub(super) fn walk(
     while let Some((_, current)) = folders.pop() {
         let entries = match fs::read_dir(&current) {
             Err(error) if current == folder => return Err(Failure::io("list", folder, error)),
-            Err(error) if error.kind() == io::ErrorKind::NotFound || current.ends_with(NOT_OURS) => continue,
+            Err(error)
+                if error.kind() == io::ErrorKind::NotFound || current.ends_with(NOT_OURS) =>
+            {
+                continue;
+            }
             Err(error) => {
                 left_out = Some(format!("{}: {error}", current.display()));
                 continue;
@@ -49,8 +56,13 @@ pub(super) fn walk(
             Ok(entries) => entries,
         };
         for entry in entries {
-            if seen == budget.entries || (seen % BETWEEN_LOOKS == 0 && began.elapsed() >= budget.time) {
-                return Ok(Some(format!("stopped after {seen} files and {} s", began.elapsed().as_secs())));
+            if seen == budget.entries
+                || (seen % BETWEEN_LOOKS == 0 && began.elapsed() >= budget.time)
+            {
+                return Ok(Some(format!(
+                    "stopped after {seen} files and {} s",
+                    began.elapsed().as_secs()
+                )));
             }
             seen += 1;
             match entry.and_then(look) {

@@ -57,8 +57,8 @@ pub(crate) struct Api {
     token: Option<Secret>,
 }
 
-/// Asks the API server that `kubeconfig` names; without it, that of the cluster around this pod or of MicroK8s on this machine.
-/// Blocks.
+/// Asks the API server that `kubeconfig` names; without it, that of the cluster around this pod or
+/// of MicroK8s on this machine. Blocks.
 ///
 /// # Errors
 /// Those of `questions`, of the kubeconfig and its files, and `timeout`.
@@ -77,8 +77,8 @@ impl Api {
     /// The objects of a kind.
     ///
     /// # Errors
-    /// `denied` with the rule that is missing, `absent` if the cluster does not know this kind, `oversized` if there are more than
-    /// 50,000, else what the exchange gives.
+    /// `denied` with the rule that is missing, `absent` if the cluster does not know this kind,
+    /// `oversized` if there are more than 50,000, else what the exchange gives.
     pub(crate) async fn list<T: DeserializeOwned>(
         &self,
         resource: &Resource,
@@ -89,7 +89,10 @@ impl Api {
                 return Ok(objects);
             }
         }
-        Err(resource.failed(FailureKind::Refused, "the API server forgets the list before it is read (status 410)"))
+        Err(resource.failed(
+            FailureKind::Refused,
+            "the API server forgets the list before it is read (status 410)",
+        ))
     }
 
     /// All pages of a list. `None` if the API server forgot the list before its last page.
@@ -102,13 +105,17 @@ impl Api {
         loop {
             let response = self.get(resource, selection, &next).await?;
             let page = match response.status {
-                200 => page::<T>(&response.body).map_err(|error| resource.failed(FailureKind::Malformed, error))?,
+                200 => page::<T>(&response.body)
+                    .map_err(|error| resource.failed(FailureKind::Malformed, error))?,
                 410 => return Ok(None),
                 _ => return Err(resource.refused(&response)),
             };
             objects.extend(page.items);
             if objects.len() > MOST_OBJECTS {
-                return Err(resource.failed(FailureKind::Oversized, format!("there are more than {MOST_OBJECTS}")));
+                return Err(resource.failed(
+                    FailureKind::Oversized,
+                    format!("there are more than {MOST_OBJECTS}"),
+                ));
             }
             next = page.metadata.next;
             if next.is_empty() {
@@ -117,22 +124,47 @@ impl Api {
         }
     }
 
-    async fn get(&self, resource: &Resource, selection: Selection<'_>, next: &str) -> Result<Response, Failure> {
+    async fn get(
+        &self,
+        resource: &Resource,
+        selection: Selection<'_>,
+        next: &str,
+    ) -> Result<Response, Failure> {
         let address = format!("{}{}", self.server, resource.path(selection, next));
         let request = Request::new(Method::GET, &address).and_then(|request| match &self.token {
             Some(token) => request.header("authorization", &format!("Bearer {}", token.reveal())),
             None => Ok(request),
         });
         let request = request.map_err(|error| resource.failed(FailureKind::Malformed, error))?;
-        self.client.send(request).await.map_err(|error| resource.failed(kind(error.kind), error))
+        self.client
+            .send(request)
+            .await
+            .map_err(|error| resource.failed(kind(error.kind), error))
     }
 }
 
 impl Resource {
-    fn path(&self, Selection { namespace, selector }: Selection<'_>, next: &str) -> String {
-        let Resource { group, version, name, .. } = self;
-        let namespace = namespace.map_or_else(String::new, |name| format!("/namespaces/{}", encoded(name)));
-        let api = if group.is_empty() { "/api".to_owned() } else { format!("/apis/{group}") };
+    fn path(
+        &self,
+        Selection {
+            namespace,
+            selector,
+        }: Selection<'_>,
+        next: &str,
+    ) -> String {
+        let Resource {
+            group,
+            version,
+            name,
+            ..
+        } = self;
+        let namespace =
+            namespace.map_or_else(String::new, |name| format!("/namespaces/{}", encoded(name)));
+        let api = if group.is_empty() {
+            "/api".to_owned()
+        } else {
+            format!("/apis/{group}")
+        };
         let mut path = format!("{api}/{version}{namespace}/{name}?limit={PAGE}");
         for (key, value) in [("labelSelector", selector), ("continue", next)] {
             if !value.is_empty() {
@@ -142,19 +174,38 @@ impl Resource {
         path
     }
 
-    fn failed(&self, kind: FailureKind, reason: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Failure {
-        Failure::new(kind, "list", format!("{}.{}", self.name, self.group).trim_end_matches('.')).because(reason)
+    fn failed(
+        &self,
+        kind: FailureKind,
+        reason: impl Into<Box<dyn std::error::Error + Send + Sync>>,
+    ) -> Failure {
+        Failure::new(
+            kind,
+            "list",
+            format!("{}.{}", self.name, self.group).trim_end_matches('.'),
+        )
+        .because(reason)
     }
 
     /// Why the API server did not answer with a list, and what to do about it.
     fn refused(&self, response: &Response) -> Failure {
-        let Resource { group, name, part_of, .. } = self;
+        let Resource {
+            group,
+            name,
+            part_of,
+            ..
+        } = self;
         // As the manifest has them.
-        let (group, verbs) = if group.is_empty() { ("\"\"", "list") } else { (*group, "get, list") };
+        let (group, verbs) = if group.is_empty() {
+            ("\"\"", "list")
+        } else {
+            (*group, "get, list")
+        };
         let (kind, advice) = match response.status {
             401 => (
                 FailureKind::Denied,
-                "the token or the client certificate is not accepted (any more); make a new one".to_owned(),
+                "the token or the client certificate is not accepted (any more); make a new one"
+                    .to_owned(),
             ),
             403 => (
                 FailureKind::Denied,
@@ -165,11 +216,14 @@ impl Resource {
             ),
             404 => (
                 FailureKind::Absent,
-                format!("the cluster does not know this kind of object; is {part_of} installed there?"),
+                format!(
+                    "the cluster does not know this kind of object; is {part_of} installed there?"
+                ),
             ),
             status => (FailureKind::Refused, format!("status {status}")),
         };
-        let message = refusal(&response.body).map_or_else(String::new, |message| format!("{message}: "));
+        let message =
+            refusal(&response.body).map_or_else(String::new, |message| format!("{message}: "));
         self.failed(kind, message + &advice)
     }
 }

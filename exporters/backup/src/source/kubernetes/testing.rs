@@ -34,7 +34,10 @@ impl ApiServer {
 
     /// A server that has these lists, each named by the end of its path, and no others.
     pub(crate) fn with(lists: &[(&'static str, &str)]) -> ApiServer {
-        let lists: Vec<(&str, Vec<Value>)> = lists.iter().map(|(name, list)| (*name, objects(list))).collect();
+        let lists: Vec<(&str, Vec<Value>)> = lists
+            .iter()
+            .map(|(name, list)| (*name, objects(list)))
+            .collect();
         ApiServer::start(move |target| {
             let path = target.split('?').next().unwrap_or_default();
             match lists.iter().find(|(name, _)| path.ends_with(name)) {
@@ -65,18 +68,27 @@ impl ApiServer {
 
 /// The objects of a recorded list.
 pub(crate) fn objects(list: &str) -> Vec<Value> {
-    serde_json::from_str::<Value>(list).unwrap()["items"].as_array().unwrap().clone()
+    serde_json::from_str::<Value>(list).unwrap()["items"]
+        .as_array()
+        .unwrap()
+        .clone()
 }
 
 /// The page of a list that a request asks for, as the real API server cuts it.
 pub(crate) fn page(objects: &[Value], target: &str) -> Value {
     let number = |key: &str| {
-        let value = target.split(['?', '&']).find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='));
+        let value = target
+            .split(['?', '&'])
+            .find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='));
         value.and_then(|value| value.parse::<usize>().ok())
     };
     let from = number("continue").unwrap_or(0);
     let to = objects.len().min(from + number("limit").unwrap());
-    let next = if to < objects.len() { to.to_string() } else { String::new() };
+    let next = if to < objects.len() {
+        to.to_string()
+    } else {
+        String::new()
+    };
     json!({"kind": "List", "metadata": {"resourceVersion": "7", "continue": next}, "items": objects[from..to]})
 }
 
@@ -88,7 +100,8 @@ pub(crate) fn response(status: u16, body: &str) -> String {
     )
 }
 
-/// Answers the requests of one connection. A response that is shorter than it says ends the connection.
+/// Answers the requests of one connection. A response that is shorter than it says ends the
+/// connection.
 fn serve(mut stream: TcpStream, answer: &dyn Fn(&str) -> String, seen: &Mutex<Vec<String>>) {
     let mut head = Vec::new();
     let mut byte = [0];

@@ -63,14 +63,25 @@ impl TryFrom<Keys> for Config {
     type Error = &'static str;
 
     fn try_from(keys: Keys) -> Result<Config, Self::Error> {
-        let filter = Filter { host: keys.host, paths: keys.paths, tags: keys.tags };
-        if keys.password_file.is_none() && (filter != Filter::default() || keys.group_by.is_some()) {
-            return Err("`host`, `paths`, `tags` and `group-by` need `password-file`: snapshots are encrypted. \
-                        For a repository without a password, write `password-file: /dev/null`");
+        let filter = Filter {
+            host: keys.host,
+            paths: keys.paths,
+            tags: keys.tags,
+        };
+        if keys.password_file.is_none() && (filter != Filter::default() || keys.group_by.is_some())
+        {
+            return Err(
+                "`host`, `paths`, `tags` and `group-by` need `password-file`: snapshots are encrypted. \
+                        For a repository without a password, write `password-file: /dev/null`",
+            );
         }
         Ok(Config {
             repository: keys.repository,
-            access: Access { credentials_file: keys.credentials_file, ca_file: keys.ca_file, region: keys.region },
+            access: Access {
+                credentials_file: keys.credentials_file,
+                ca_file: keys.ca_file,
+                region: keys.region,
+            },
             password_file: keys.password_file,
             filter,
             group_by: keys.group_by,
@@ -85,7 +96,14 @@ impl Config {
     }
 
     pub(super) fn read_back_per_day(&self) -> u64 {
-        self.read_back_per_day.map_or(if self.is_on_server() { FROM_SERVER } else { FROM_FOLDER }, Size::get)
+        self.read_back_per_day.map_or(
+            if self.is_on_server() {
+                FROM_SERVER
+            } else {
+                FROM_FOLDER
+            },
+            Size::get,
+        )
     }
 
     /// Whether such snapshots count.
@@ -108,6 +126,10 @@ impl Open for Config {
     }
 
     fn method(&self) -> Method {
-        if self.password_file.is_some() { Method::Recorded } else { Method::FileTime }
+        if self.password_file.is_some() {
+            Method::Recorded
+        } else {
+            Method::FileTime
+        }
     }
 }

@@ -18,11 +18,17 @@ pub(super) fn is_past(backup: &Backup, now: Timestamp) -> bool {
 
 /// An item with some of these backups, which are given oldest first.
 pub(super) fn item(mut past: Vec<Backup>, now: Timestamp) -> Item {
-    let future: Vec<Backup> = past.extract_if(.., |backup| !is_past(backup, now)).collect();
+    let future: Vec<Backup> = past
+        .extract_if(.., |backup| !is_past(backup, now))
+        .collect();
     let mut chosen = choose(&past);
     let count = (chosen.len() < past.len()).then_some(past.len());
     chosen.extend(choose(&future));
-    Item { backups: chosen, count, ..Item::default() }
+    Item {
+        backups: chosen,
+        count,
+        ..Item::default()
+    }
 }
 
 fn choose(backups: &[Backup]) -> Vec<Backup> {
@@ -30,21 +36,39 @@ fn choose(backups: &[Backup]) -> Vec<Backup> {
         return backups.to_vec();
     }
     let good = good(backups);
-    let with_data = (0..backups.len()).rev().filter(|number| backups[*number].is_good()).take(NEWEST);
-    let newest: BTreeSet<usize> = (backups.len() - NEWEST..backups.len()).chain(with_data).collect();
+    let with_data = (0..backups.len())
+        .rev()
+        .filter(|number| backups[*number].is_good())
+        .take(NEWEST);
+    let newest: BTreeSet<usize> = (backups.len() - NEWEST..backups.len())
+        .chain(with_data)
+        .collect();
     let mut chosen = Vec::new();
-    // If the first of them happens to be a very large one, the others look tiny beside it. Then some more are needed.
+    // If the first of them happens to be a very large one, the others look tiny beside it. Then
+    // some more are needed.
     for length in NEWEST..2 * NEWEST {
-        let compared: BTreeSet<usize> = good.iter().rev().take(length).chain(&newest).copied().collect();
+        let compared: BTreeSet<usize> = good
+            .iter()
+            .rev()
+            .take(length)
+            .chain(&newest)
+            .copied()
+            .collect();
         let pick = |(number, backup): (usize, &Backup)| match number {
             _ if compared.contains(&number) => Some(backup.clone()),
             _ if number > 0 && backup.parts.is_none() => None,
             _ if backup.is_empty() => Some(backup.clone()),
             // Its size is that of long ago, and must not be compared with the next one here.
-            _ => Some(Backup { size: None, files: None, ..backup.clone() }),
+            _ => Some(Backup {
+                size: None,
+                files: None,
+                ..backup.clone()
+            }),
         };
         chosen = backups.iter().enumerate().filter_map(pick).collect();
-        if self::good(&chosen).last().map(|last| chosen[*last].finished)
+        if self::good(&chosen)
+            .last()
+            .map(|last| chosen[*last].finished)
             == good.last().map(|last| backups[*last].finished)
         {
             break;
@@ -58,6 +82,9 @@ fn good(backups: &[Backup]) -> Vec<usize> {
     let (good, _) = Comparison::default().good(&backups.iter().collect::<Vec<_>>());
     let mut good = good.into_iter().peekable();
     (0..backups.len())
-        .filter(|number| good.next_if(|good| std::ptr::eq(*good, &raw const backups[*number])).is_some())
+        .filter(|number| {
+            good.next_if(|good| std::ptr::eq(*good, &raw const backups[*number]))
+                .is_some()
+        })
         .collect()
 }

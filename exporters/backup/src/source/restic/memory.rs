@@ -1,4 +1,5 @@
-//! Whether there is memory for testing a password. Past the limit of its cgroup, the kernel would end the whole exporter.
+//! Whether there is memory for testing a password. Past the limit of its cgroup, the kernel would
+//! end the whole exporter.
 
 use std::path::Path;
 
@@ -9,7 +10,8 @@ const USUAL: u64 = 32 << 20;
 /// What the rest of the exporter may need meanwhile.
 const REST: u64 = 32 << 20;
 
-/// Whether this process may take so many bytes more, on the machine below `root`. If not, the error says what helps.
+/// Whether this process may take so many bytes more, on the machine below `root`. If not, the error
+/// says what helps.
 pub(super) fn check(bytes: u64, root: &Path) -> Result<(), String> {
     if bytes <= USUAL || limit(root).is_none_or(|limit| bytes + REST <= limit) {
         return Ok(());
@@ -31,8 +33,12 @@ fn limit(root: &Path) -> Option<u64> {
             [_, "memory", group] => ("sys/fs/cgroup/memory", "memory.limit_in_bytes", group),
             _ => return None,
         };
-        let read = |group: &Path| bounded::read_text(&root.join(folder).join(group).join(file), 64).ok();
-        Path::new(group.trim_start_matches('/')).ancestors().filter_map(|group| read(group)?.trim().parse().ok()).min()
+        let read =
+            |group: &Path| bounded::read_text(&root.join(folder).join(group).join(file), 64).ok();
+        Path::new(group.trim_start_matches('/'))
+            .ancestors()
+            .filter_map(|group| read(group)?.trim().parse().ok())
+            .min()
     };
     own.lines().filter_map(of_line).min()
 }
@@ -56,8 +62,15 @@ mod tests {
         assert_eq!(fits(), [true; 3]);
         write("sys/fs/cgroup/system.slice/memory.max", "134217728\n");
         assert_eq!(fits(), [true, true, false]);
-        write("sys/fs/cgroup/system.slice/a.service/memory.max", "67108864\n");
+        write(
+            "sys/fs/cgroup/system.slice/a.service/memory.max",
+            "67108864\n",
+        );
         assert_eq!(fits(), [true, false, false]);
-        assert!(check(64 << 20, root.path()).unwrap_err().contains("raise the limit to 96 MiB"));
+        assert!(
+            check(64 << 20, root.path())
+                .unwrap_err()
+                .contains("raise the limit to 96 MiB")
+        );
     }
 }

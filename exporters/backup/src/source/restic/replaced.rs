@@ -1,6 +1,7 @@
 //! Whether a newer job holds the data of an older one, so that nobody needs to miss the older.
 //!
-//! Paths alone do not tell: restic does not note `--exclude-file`, `--one-file-system` and the like. The newer job's tree does.
+//! Paths alone do not tell: restic does not note `--exclude-file`, `--one-file-system` and the
+//! like. The newer job's tree does.
 
 use std::collections::BTreeMap;
 
@@ -20,8 +21,12 @@ pub(super) enum Holds {
     Yes,
 }
 
-/// The groups whose paths are in a newer one, with that one and whether it holds their data. `groups` has only good snapshots.
-pub(super) fn find<'a>(groups: &'a Groups, proofs: &Proofs) -> BTreeMap<&'a Group, (Holds, &'a Group)> {
+/// The groups whose paths are in a newer one, with that one and whether it holds their data.
+/// `groups` has only good snapshots.
+pub(super) fn find<'a>(
+    groups: &'a Groups,
+    proofs: &Proofs,
+) -> BTreeMap<&'a Group, (Holds, &'a Group)> {
     let last_start = |series: &[&Stored]| series.last().map(|last| last.started);
     let mut replaced = BTreeMap::new();
     for (group, old) in groups {
@@ -41,15 +46,21 @@ pub(super) fn find<'a>(groups: &'a Groups, proofs: &Proofs) -> BTreeMap<&'a Grou
 
 /// Whether `new` holds the `paths` of `old`. Both are good snapshots, oldest first.
 pub(super) fn holds(old: &[&Stored], paths: &[String], new: &[&Stored], proofs: &Proofs) -> Holds {
-    let Some(last) = old.last() else { return Holds::No };
+    let Some(last) = old.last() else {
+        return Holds::No;
+    };
     let new = &new[new.partition_point(|stored| stored.started <= last.started)..];
-    let (Some(next), Some(newest)) = (new.first(), new.last()) else { return Holds::No };
+    let (Some(next), Some(newest)) = (new.first(), new.last()) else {
+        return Holds::No;
+    };
     if last.origin.is_stream || newest.origin.is_stream {
         return Holds::No;
     }
     let excludes = newest.origin.excludes();
     let of_path = |path: &String| {
-        let Some(root) = root_of(path, &newest.origin.paths) else { return Holds::No };
+        let Some(root) = root_of(path, &newest.origin.paths) else {
+            return Holds::No;
+        };
         match (proofs.has_data(new, path), excludes.leave_out(root, path)) {
             (Some(true), _) => Holds::Yes,
             // The older job had nothing there either.
@@ -62,6 +73,13 @@ pub(super) fn holds(old: &[&Stored], paths: &[String], new: &[&Stored], proofs: 
     };
     let holds = paths.iter().map(of_path).min().unwrap_or(Holds::No);
     // Some files of each path are not all of them.
-    let is_small = next.size().zip(last.size()).is_some_and(|(now, before)| now < before / 2);
-    if is_small { holds.min(Holds::NotNow) } else { holds }
+    let is_small = next
+        .size()
+        .zip(last.size())
+        .is_some_and(|(now, before)| now < before / 2);
+    if is_small {
+        holds.min(Holds::NotNow)
+    } else {
+        holds
+    }
 }

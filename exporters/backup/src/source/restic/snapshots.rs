@@ -1,5 +1,5 @@
-//! The snapshots that were read. A file never changes, as its name is the hash of it: each is read once, and a short record of it
-//! is kept for as long as it exists.
+//! The snapshots that were read. A file never changes, as its name is the hash of it: each is read
+//! once, and a short record of it is kept for as long as it exists.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -66,15 +66,27 @@ struct Shared {
 impl Origin {
     pub(super) fn excludes(&self) -> Excludes {
         // `restic rewrite` takes files out, and does not note which.
-        Excludes { patterns: self.excludes.to_vec(), has_unnamed: self.tags.iter().any(|tag| tag == "rewrite") }
+        Excludes {
+            patterns: self.excludes.to_vec(),
+            has_unnamed: self.tags.iter().any(|tag| tag == "rewrite"),
+        }
     }
 }
 
 impl Stored {
     pub(super) fn backup(&self) -> Backup {
-        let finished = self.started.checked_add(Duration::from_nanos(self.nanoseconds)).unwrap_or(self.started);
+        let finished = self
+            .started
+            .checked_add(Duration::from_nanos(self.nanoseconds))
+            .unwrap_or(self.started);
         let (size, files, added) = (self.size(), self.files(), self.added());
-        Backup { started: Some(self.started), size, files, added, ..Backup::new(finished, Outcome::Ok) }
+        Backup {
+            started: Some(self.started),
+            size,
+            files,
+            added,
+            ..Backup::new(finished, Outcome::Ok)
+        }
     }
 
     pub(super) fn size(&self) -> Option<u64> {
@@ -94,7 +106,8 @@ impl Stored {
         self.parent == FIRST
     }
 
-    /// Whether it was the next after `before`. If not, `restic forget` may have removed some between them.
+    /// Whether it was the next after `before`. If not, `restic forget` may have removed some
+    /// between them.
     pub(super) fn follows(&self, before: &Stored) -> bool {
         self.parent == before.id
     }
@@ -105,25 +118,42 @@ fn known(count: u64) -> Option<u64> {
 }
 
 impl Snapshots {
-    /// Forgets the snapshots that are not listed any more, and returns those that were not read yet.
+    /// Forgets the snapshots that are not listed any more, and returns those that were not read
+    /// yet.
     pub(super) fn keep_listed<'a>(&mut self, listed: &Listed<'a>) -> Listed<'a> {
         let mut new: BTreeSet<u64> = listed.keys().map(Id::short).collect();
         self.all.retain(|stored| new.remove(&stored.id));
         self.all.reserve_exact(new.len());
-        listed.iter().filter(|(id, _)| new.contains(&id.short())).map(|(id, entry)| (*id, *entry)).collect()
+        listed
+            .iter()
+            .filter(|(id, _)| new.contains(&id.short()))
+            .map(|(id, entry)| (*id, *entry))
+            .collect()
     }
 
     /// `written` is the time of its file.
     pub(super) fn add(&mut self, id: Id, snapshot: Snapshot, written: Option<Timestamp>) {
         let backup = snapshot.backup(written);
-        let parent = snapshot.parent.as_deref().and_then(Id::parse).map_or(UNKNOWN, |parent| parent.short());
+        let parent = snapshot
+            .parent
+            .as_deref()
+            .and_then(Id::parse)
+            .map_or(UNKNOWN, |parent| parent.short());
         let parent = if snapshot.is_first() { FIRST } else { parent };
-        let origin = self.shared.get_or_insert_with(|| Shared::of(&self.all)).origin(snapshot);
+        let origin = self
+            .shared
+            .get_or_insert_with(|| Shared::of(&self.all))
+            .origin(snapshot);
         self.all.push(Stored {
             id: id.short(),
             parent,
             started: backup.data_time(),
-            nanoseconds: backup.finished.duration_since(backup.data_time()).as_nanos().try_into().unwrap_or(u64::MAX),
+            nanoseconds: backup
+                .finished
+                .duration_since(backup.data_time())
+                .as_nanos()
+                .try_into()
+                .unwrap_or(u64::MAX),
             counts: [backup.size, backup.files, backup.added].map(|count| count.unwrap_or(UNKNOWN)),
             origin,
         });
@@ -136,7 +166,8 @@ impl Snapshots {
     /// All of them, oldest first.
     pub(super) fn in_order(&mut self) -> &[Stored] {
         if self.shared.take().is_some() {
-            self.all.sort_unstable_by_key(|stored| (stored.started, stored.nanoseconds, stored.id));
+            self.all
+                .sort_unstable_by_key(|stored| (stored.started, stored.nanoseconds, stored.id));
         }
         &self.all
     }
@@ -148,7 +179,9 @@ impl Shared {
         for Stored { origin, .. } in all {
             if shared.origins.insert(Arc::clone(origin)) {
                 shared.hosts.insert(Arc::clone(&origin.host));
-                shared.lists.extend([&origin.paths, &origin.tags, &origin.excludes].map(Arc::clone));
+                shared
+                    .lists
+                    .extend([&origin.paths, &origin.tags, &origin.excludes].map(Arc::clone));
             }
         }
         shared
@@ -156,14 +189,30 @@ impl Shared {
 
     fn origin(&mut self, snapshot: Snapshot) -> Arc<Origin> {
         let is_stream = snapshot.is_stream();
-        let Snapshot { hostname, mut paths, mut tags, excludes, .. } = snapshot;
+        let Snapshot {
+            hostname,
+            mut paths,
+            mut tags,
+            excludes,
+            ..
+        } = snapshot;
         for list in [&mut paths, &mut tags] {
             list.sort_unstable();
             list.dedup();
         }
-        let [paths, tags, excludes] = [paths, tags, excludes].map(|list| share(&mut self.lists, list.into()));
+        let [paths, tags, excludes] =
+            [paths, tags, excludes].map(|list| share(&mut self.lists, list.into()));
         let host = share(&mut self.hosts, hostname.into());
-        share(&mut self.origins, Arc::new(Origin { host, paths, tags, excludes, is_stream }))
+        share(
+            &mut self.origins,
+            Arc::new(Origin {
+                host,
+                paths,
+                tags,
+                excludes,
+                is_stream,
+            }),
+        )
     }
 }
 
@@ -181,7 +230,9 @@ pub(super) fn alternate(one: &[&Stored], other: &[&Stored]) -> bool {
 
 /// Whether `inner` has a snapshot after the first and before the last of `outer`.
 fn surrounds(outer: &[&Stored], inner: &[&Stored]) -> bool {
-    let (Some(first), Some(last)) = (outer.first(), outer.last()) else { return false };
+    let (Some(first), Some(last)) = (outer.first(), outer.last()) else {
+        return false;
+    };
     inner
         .get(inner.partition_point(|stored| stored.started <= first.started))
         .is_some_and(|next| next.started < last.started)

@@ -1,7 +1,8 @@
-//! Jobs with the same host and paths that only their tags tell apart, such as two dumps from `--stdin`.
+//! Jobs with the same host and paths that only their tags tell apart, such as two dumps from
+//! `--stdin`.
 //!
-//! Tags also name dates, versions and occasions. A split by those would raise an alert for each of them, so a group is split only
-//! if there is a sign that the data differs.
+//! Tags also name dates, versions and occasions. A split by those would raise an alert for each of
+//! them, so a group is split only if there is a sign that the data differs.
 
 use std::collections::BTreeMap;
 
@@ -39,7 +40,8 @@ pub(super) fn of_job(tags: &[String]) -> Vec<String> {
     tags.iter().filter(is_name).cloned().collect()
 }
 
-/// Splits the groups that hold several jobs. The second result has snapshots that may be of any of them.
+/// Splits the groups that hold several jobs. The second result has snapshots that may be of any of
+/// them.
 pub(super) fn split(groups: Groups<'_>) -> (Groups<'_>, Groups<'_>) {
     let (mut split, mut others) = (Groups::new(), Groups::new());
     for (group, series) in groups {
@@ -48,7 +50,10 @@ pub(super) fn split(groups: Groups<'_>) -> (Groups<'_>, Groups<'_>) {
             split.insert(group, series);
             continue;
         }
-        let by = GroupBy { tags: true, ..GroupBy::USUAL };
+        let by = GroupBy {
+            tags: true,
+            ..GroupBy::USUAL
+        };
         let named = |tagged: Tagged<'_>| by.group(group.host(), group.paths(), &tagged.tags);
         for (list, groups) in [(jobs, &mut split), (unclear, &mut others)] {
             for mut tagged in list {
@@ -65,17 +70,29 @@ pub(super) fn split(groups: Groups<'_>) -> (Groups<'_>, Groups<'_>) {
 fn jobs<'a>(series: &Series<'a>) -> (Vec<Tagged<'a>>, Vec<Tagged<'a>>) {
     let (mut by_tags, mut names) = (BTreeMap::<Vec<String>, Series>::new(), BTreeMap::new());
     for stored in series {
-        let tags = names.entry(&stored.origin.tags).or_insert_with(|| of_job(&stored.origin.tags));
+        let tags = names
+            .entry(&stored.origin.tags)
+            .or_insert_with(|| of_job(&stored.origin.tags));
         by_tags.entry(tags.clone()).or_default().push(stored);
     }
     if by_tags.len() > MOST_JOBS {
         return (Vec::new(), Vec::new());
     }
-    let mut all: Vec<Tagged> = by_tags.into_iter().map(|(tags, series)| Tagged { tags, series }).collect();
-    all.sort_by_key(|tagged| (tagged.tags.is_empty(), std::cmp::Reverse(tagged.series.len())));
+    let mut all: Vec<Tagged> = by_tags
+        .into_iter()
+        .map(|(tags, series)| Tagged { tags, series })
+        .collect();
+    all.sort_by_key(|tagged| {
+        (
+            tagged.tags.is_empty(),
+            std::cmp::Reverse(tagged.series.len()),
+        )
+    });
     let (mut jobs, mut joining, mut unclear) = (Vec::<Tagged>::new(), Vec::new(), Vec::new());
     for tagged in all {
-        let fitting: Vec<usize> = (0..jobs.len()).filter(|job| !tagged.is_other_job(&jobs[*job])).collect();
+        let fitting: Vec<usize> = (0..jobs.len())
+            .filter(|job| !tagged.is_other_job(&jobs[*job]))
+            .collect();
         match fitting[..] {
             [] => jobs.push(tagged),
             [job] => joining.push((job, tagged.series)),
@@ -91,11 +108,16 @@ fn jobs<'a>(series: &Series<'a>) -> (Vec<Tagged<'a>>, Vec<Tagged<'a>>) {
 impl Tagged<'_> {
     fn is_other_job(&self, other: &Tagged) -> bool {
         let is_side_by_side = alternate(&self.series, &other.series);
-        // The path of a stream says nothing about its data, so its tags do. `run-1` and `run-2` may be runs of one job.
-        let is_stream = [self, other].iter().all(|tagged| tagged.series.iter().any(|stored| stored.origin.is_stream));
+        // The path of a stream says nothing about its data, so its tags do. `run-1` and `run-2` may
+        // be runs of one job.
+        let is_stream = [self, other]
+            .iter()
+            .all(|tagged| tagged.series.iter().any(|stored| stored.origin.is_stream));
         let has_own = |one: &Tagged, other: &Tagged| {
             let is_in_other = |tag: &String| {
-                other.tags.iter().any(|known| known == tag || !is_side_by_side && letters(known).eq(letters(tag)))
+                other.tags.iter().any(|known| {
+                    known == tag || !is_side_by_side && letters(known).eq(letters(tag))
+                })
             };
             !one.tags.iter().all(is_in_other)
         };
@@ -108,11 +130,15 @@ fn letters(tag: &str) -> impl Iterator<Item = char> {
     tag.chars().filter(|letter| !letter.is_ascii_digit())
 }
 
-/// Whether the last two of the series that ended first both differ by more than a fifth from the other's snapshots around them.
+/// Whether the last two of the series that ended first both differ by more than a fifth from the
+/// other's snapshots around them.
 fn sizes_differ(one: &Series, other: &Series) -> bool {
     let end = |series: &Series| series.last().map(|stored| stored.started);
-    let (mut ended, mut other) =
-        if end(one) < end(other) { (one.clone(), other.clone()) } else { (other.clone(), one.clone()) };
+    let (mut ended, mut other) = if end(one) < end(other) {
+        (one.clone(), other.clone())
+    } else {
+        (other.clone(), one.clone())
+    };
     // A job that begins to store nothing is still the same job.
     for series in [&mut ended, &mut other] {
         series.retain(|stored| stored.size() > Some(0));
@@ -120,8 +146,16 @@ fn sizes_differ(one: &Series, other: &Series) -> bool {
     !ended.is_empty()
         && ended.iter().rev().take(2).all(|stored| {
             let next = other.partition_point(|other| other.started < stored.started);
-            let differs =
-                |other: &&Stored| stored.size().zip(other.size()).is_some_and(|(a, b)| a.abs_diff(b) > a.max(b) / 5);
-            other.iter().take(next + 1).skip(next.saturating_sub(1)).all(differs)
+            let differs = |other: &&Stored| {
+                stored
+                    .size()
+                    .zip(other.size())
+                    .is_some_and(|(a, b)| a.abs_diff(b) > a.max(b) / 5)
+            };
+            other
+                .iter()
+                .take(next + 1)
+                .skip(next.saturating_sub(1))
+                .all(differs)
         })
 }

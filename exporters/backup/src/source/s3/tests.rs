@@ -11,32 +11,56 @@ const NOW: &str = "2026-12-18T12:00:00Z";
 fn reading(server: &Fake, keys: &str) -> Result<Reading, Failure> {
     let config: Config = parse("s3", &format!("bucket: s3:{}/dumps\n{keys}", server.url)).unwrap();
     let state = tempfile::tempdir().unwrap();
-    let paths = Paths { root: "/".into(), state: state.path().into(), target: "dumps".into() };
+    let paths = Paths {
+        root: "/".into(),
+        state: state.path().into(),
+        target: "dumps".into(),
+    };
     config.open(&paths).read(NOW.parse().unwrap())
 }
 
 fn read(server: &Fake, keys: &str) -> Result<Vec<(i64, Option<u64>)>, Failure> {
     let reading = reading(server, keys)?;
-    Ok(reading.items[""].backups.iter().map(|backup| (backup.finished.as_second(), backup.size)).collect())
+    Ok(reading.items[""]
+        .backups
+        .iter()
+        .map(|backup| (backup.finished.as_second(), backup.size))
+        .collect())
 }
 
 fn object(key: &str, size: u64, modified: &str) -> String {
-    format!("<Contents><Key>{key}</Key><Size>{size}</Size><LastModified>{modified}</LastModified></Contents>")
+    format!(
+        "<Contents><Key>{key}</Key><Size>{size}</Size><LastModified>{modified}</LastModified></Contents>"
+    )
 }
 
 /// A server with these objects in its bucket.
 fn bucket(objects: &'static [(&'static str, u64, &'static str)]) -> Fake {
     Fake::start(|head| {
         let address = head.split(' ').nth(1).unwrap();
-        let prefix = address.split_once("prefix=").map_or(String::new(), |(_, prefix)| prefix.replace("%2F", "/"));
+        let prefix = address
+            .split_once("prefix=")
+            .map_or(String::new(), |(_, prefix)| prefix.replace("%2F", "/"));
         let found = objects.iter().filter(|(key, ..)| key.starts_with(&prefix));
-        let found: String = found.map(|(key, size, modified)| object(key, *size, modified)).collect();
-        response("200 OK", "", &format!("<ListBucketResult>{found}</ListBucketResult>"))
+        let found: String = found
+            .map(|(key, size, modified)| object(key, *size, modified))
+            .collect();
+        response(
+            "200 OK",
+            "",
+            &format!("<ListBucketResult>{found}</ListBucketResult>"),
+        )
     })
 }
 
 fn prefixes(server: &Fake) -> Vec<String> {
-    let prefix = |address: &String| address.split_once("prefix=").unwrap_or_default().1.replace("%2F", "/");
+    let prefix = |address: &String| {
+        address
+            .split_once("prefix=")
+            .unwrap_or_default()
+            .1
+            .replace("%2F", "/")
+    };
     server.targets().iter().map(prefix).collect()
 }
 
@@ -49,9 +73,18 @@ fn objects_are_backups_unless_they_are_too_small_or_something_else() {
         ("pg/b.dump.sha256", 64, "1970-01-01T00:03:00Z"),
     ]);
     let keys = "prefix: pg/\nsuffix: .dump";
-    assert_eq!(read(&server, keys).unwrap(), [(60, Some(5000)), (120, Some(0))]);
-    assert_eq!(read(&server, "prefix: pg/").unwrap(), [(60, Some(5000)), (120, Some(0))]);
-    assert_eq!(read(&server, &format!("{keys}\nmin-size: 4KiB")).unwrap(), [(60, Some(5000))]);
+    assert_eq!(
+        read(&server, keys).unwrap(),
+        [(60, Some(5000)), (120, Some(0))]
+    );
+    assert_eq!(
+        read(&server, "prefix: pg/").unwrap(),
+        [(60, Some(5000)), (120, Some(0))]
+    );
+    assert_eq!(
+        read(&server, &format!("{keys}\nmin-size: 4KiB")).unwrap(),
+        [(60, Some(5000))]
+    );
     assert_eq!(prefixes(&server), ["pg/", "pg/", "pg/"]);
 }
 
@@ -66,14 +99,29 @@ fn only_the_period_of_the_newest_good_backup_and_the_one_before_it_are_read() {
     assert_eq!(read(&server, "prefix: pg/%Y/%m/").unwrap().len(), 2);
     assert_eq!(prefixes(&server), ["pg/2026/12/", "pg/2026/11/"]);
     // A weekly backup, and an empty one after it. In some time zones it is already tomorrow.
-    let server = bucket(&[("2026-12-17", 0, "2026-12-17T02:00:00Z"), ("2026-12-15", 1, "2026-12-15T02:00:00Z")]);
+    let server = bucket(&[
+        ("2026-12-17", 0, "2026-12-17T02:00:00Z"),
+        ("2026-12-15", 1, "2026-12-15T02:00:00Z"),
+    ]);
     assert_eq!(read(&server, "prefix: \"%F\"").unwrap().len(), 2);
-    assert_eq!(prefixes(&server), ["2026-12-19", "2026-12-18", "2026-12-17", "2026-12-16", "2026-12-15", "2026-12-14"]);
+    assert_eq!(
+        prefixes(&server),
+        [
+            "2026-12-19",
+            "2026-12-18",
+            "2026-12-17",
+            "2026-12-16",
+            "2026-12-15",
+            "2026-12-14"
+        ]
+    );
     // Without any objects the search ends, and there may be older ones.
     let server = bucket(&[]);
     let text = chain(&read(&server, "prefix: \"%F\"").unwrap_err());
     assert!(
-        text.ends_with("/dumps/%F*: absent: the last 32 periods have no matching object; is `prefix` right?"),
+        text.ends_with(
+            "/dumps/%F*: absent: the last 32 periods have no matching object; is `prefix` right?"
+        ),
         "{text}"
     );
     assert_eq!(prefixes(&server).len(), MOST_PERIODS);
@@ -88,13 +136,25 @@ fn wildcards_stand_wherever_a_name_is_given() {
         ("pg/odin/db-2.sql.gz.part", 4000, "1970-01-01T00:03:00Z"),
         ("pg/odin/media.tar", 9000, "1970-01-01T00:04:00Z"),
     ]);
-    for keys in ["prefix: pg/*/db-", "prefix: pg/odin/db-*.gz", "suffix: '*.sql.*'", "name: db-*", "name: pg/*/db-?.*"]
-    {
-        assert_eq!(read(&server, keys).unwrap(), [(60, Some(5000)), (120, Some(0))], "{keys}");
+    for keys in [
+        "prefix: pg/*/db-",
+        "prefix: pg/odin/db-*.gz",
+        "suffix: '*.sql.*'",
+        "name: db-*",
+        "name: pg/*/db-?.*",
+    ] {
+        assert_eq!(
+            read(&server, keys).unwrap(),
+            [(60, Some(5000)), (120, Some(0))],
+            "{keys}"
+        );
     }
     assert_eq!(prefixes(&server)[..2], ["pg/", "pg/odin/db-"]);
     let notes = reading(&server, "name: shop-*").unwrap().notes;
-    assert!(notes[0].contains("The bucket has: pg/odin/media.tar, "), "{notes:?}");
+    assert!(
+        notes[0].contains("The bucket has: pg/odin/media.tar, "),
+        "{notes:?}"
+    );
 }
 
 #[test]
@@ -110,8 +170,19 @@ fn a_dated_folder_is_one_backup() {
         ("home/2026-12-18/etc/hosts", 10, "2026-12-18T11:59:00Z"),
     ]);
     let reading = reading(&server, "prefix: home/").unwrap();
-    let found: Vec<_> = reading.items[""].backups.iter().map(|backup| (backup.files, backup.size)).collect();
-    assert_eq!(found, [(Some(2), Some(5010)), (Some(2), Some(5010)), (Some(0), Some(0))]);
+    let found: Vec<_> = reading.items[""]
+        .backups
+        .iter()
+        .map(|backup| (backup.files, backup.size))
+        .collect();
+    assert_eq!(
+        found,
+        [
+            (Some(2), Some(5010)),
+            (Some(2), Some(5010)),
+            (Some(0), Some(0))
+        ]
+    );
     assert_eq!(reading.notes, ["Still being written: home/2026-12-18"]);
 }
 
@@ -125,22 +196,39 @@ fn the_dumps_of_a_bucket_are_parts() {
         ("2026-12-18/shop.sql.gz", 900_000, "2026-12-18T02:00:00Z"),
         ("2026-12-18/wiki.sql.gz", 20, "2026-12-18T02:05:00Z"),
     ]);
-    let last = reading(&server, "").unwrap().items[""].backups[2].parts.clone().unwrap();
-    let parts: Vec<_> = last.iter().map(|(name, part)| (name.as_str(), part.size)).collect();
-    assert_eq!(parts, [("*/shop.sql", Some(900_000)), ("*/wiki.sql", Some(0))]);
+    let last = reading(&server, "").unwrap().items[""].backups[2]
+        .parts
+        .clone()
+        .unwrap();
+    let parts: Vec<_> = last
+        .iter()
+        .map(|(name, part)| (name.as_str(), part.size))
+        .collect();
+    assert_eq!(
+        parts,
+        [("*/shop.sql", Some(900_000)), ("*/wiki.sql", Some(0))]
+    );
 }
 
 #[test]
 fn the_error_for_a_long_list_says_how_to_shorten_it() {
     let server = Fake::start(|_| {
         let objects = object("pg/x", 1, NOW).repeat(1000);
-        let next = "<IsTruncated>true</IsTruncated><NextContinuationToken>x</NextContinuationToken>";
-        response("200 OK", "", &format!("<ListBucketResult>{objects}{next}</ListBucketResult>"))
+        let next =
+            "<IsTruncated>true</IsTruncated><NextContinuationToken>x</NextContinuationToken>";
+        response(
+            "200 OK",
+            "",
+            &format!("<ListBucketResult>{objects}{next}</ListBucketResult>"),
+        )
     });
     let failure = read(&server, "prefix: pg/").unwrap_err();
     let text = chain(&failure);
     assert!(text.ends_with("there are more than 20000 objects, or 100 pages; use a longer `prefix`, with the month if the names contain it (`pg/%Y/%m/`)"), "{text}");
-    assert_eq!((failure.kind, server.targets().len()), (FailureKind::Oversized, 21));
+    assert_eq!(
+        (failure.kind, server.targets().len()),
+        (FailureKind::Oversized, 21)
+    );
 }
 
 #[test]
@@ -149,9 +237,18 @@ fn a_wrong_configuration_is_refused() {
     for (text, words) in [
         ("prefix: x", "missing key `bucket`"),
         ("bucket: dumps", "s3:https://HOST/BUCKET/PREFIX"),
-        ("bucket: s3:https://minio.lan/dumps\nprefix: \"%H\"", "such as %Y, %m and %d"),
-        ("bucket: s3:https://minio.lan/dumps\nprefix: \"%\"", "such as %Y, %m and %d"),
-        ("bucket: s3:https://minio.lan/dumps\nsufix: x", "did you mean `suffix`"),
+        (
+            "bucket: s3:https://minio.lan/dumps\nprefix: \"%H\"",
+            "such as %Y, %m and %d",
+        ),
+        (
+            "bucket: s3:https://minio.lan/dumps\nprefix: \"%\"",
+            "such as %Y, %m and %d",
+        ),
+        (
+            "bucket: s3:https://minio.lan/dumps\nsufix: x",
+            "did you mean `suffix`",
+        ),
     ] {
         assert!(error(text).contains(words), "{text}: {}", error(text));
     }

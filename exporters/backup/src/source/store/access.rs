@@ -5,12 +5,14 @@ use std::path::PathBuf;
 use gjallarhorn_service::secret::{self, Secret, SecretFile};
 use gjallarhorn_service::{Failure, FailureKind};
 
-/// How requests are authenticated. The fields are configuration keys of every source that uses a server.
+/// How requests are authenticated. The fields are configuration keys of every source that uses a
+/// server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Access {
-    /// A file with the variables that restic reads from its environment, one `NAME=VALUE` in a line: `AWS_ACCESS_KEY_ID`,
-    /// `AWS_SECRET_ACCESS_KEY`, `AWS_SESSION_TOKEN`, `AWS_DEFAULT_REGION`; `RESTIC_REST_USERNAME`, `RESTIC_REST_PASSWORD`.
-    /// The names may be in lower case, as in the file of AWS' own tools.
+    /// A file with the variables that restic reads from its environment, one `NAME=VALUE` in a
+    /// line: `AWS_ACCESS_KEY_ID`, `AWS_SECRET_ACCESS_KEY`, `AWS_SESSION_TOKEN`,
+    /// `AWS_DEFAULT_REGION`; `RESTIC_REST_USERNAME`, `RESTIC_REST_PASSWORD`. The names may be in
+    /// lower case, as in the file of AWS' own tools.
     pub credentials_file: Option<SecretFile>,
     /// CA certificates (PEM) that are trusted besides the public ones.
     pub ca_file: Option<PathBuf>,
@@ -25,18 +27,28 @@ pub(crate) struct Credentials {
 }
 
 impl Access {
-    /// Reads the credentials. This is done for each request, so that new credentials are used at once. Blocks.
+    /// Reads the credentials. This is done for each request, so that new credentials are used at
+    /// once. Blocks.
     pub(crate) fn credentials(&self) -> Result<Option<Credentials>, Failure> {
-        let Some(file) = &self.credentials_file else { return Ok(None) };
+        let Some(file) = &self.credentials_file else {
+            return Ok(None);
+        };
         let text = file.read(&secret::environment).map_err(not_absent)?;
-        Ok(Some(Credentials { text, file: file.to_string() }))
+        Ok(Some(Credentials {
+            text,
+            file: file.to_string(),
+        }))
     }
 }
 
-/// Changes the kind `absent`, which callers of [`super::Store::get`] take for a deleted backup, for files on this machine.
+/// Changes the kind `absent`, which callers of [`super::Store::get`] take for a deleted backup, for
+/// files on this machine.
 pub(crate) fn not_absent(failure: Failure) -> Failure {
     match failure.kind {
-        FailureKind::Absent => Failure { kind: FailureKind::Denied, ..failure },
+        FailureKind::Absent => Failure {
+            kind: FailureKind::Denied,
+            ..failure
+        },
         _ => failure,
     }
 }
@@ -46,8 +58,13 @@ impl Credentials {
     pub(crate) fn find(&self, name: &str) -> Option<Secret> {
         let value = |line: &str| {
             let line = line.trim();
-            let (key, value) = line.strip_prefix("export ").unwrap_or(line).split_once('=')?;
-            key.trim().eq_ignore_ascii_case(name).then(|| Secret::new(value.trim().trim_matches(['"', '\''])))
+            let (key, value) = line
+                .strip_prefix("export ")
+                .unwrap_or(line)
+                .split_once('=')?;
+            key.trim()
+                .eq_ignore_ascii_case(name)
+                .then(|| Secret::new(value.trim().trim_matches(['"', '\''])))
         };
         self.text.as_written().lines().find_map(value)
     }
@@ -55,7 +72,11 @@ impl Credentials {
     /// The value of a variable.
     pub(crate) fn get(&self, name: &str) -> Result<Secret, Failure> {
         self.find(name).ok_or_else(|| {
-            let failure = Failure::new(FailureKind::Malformed, "read credentials in", self.file.clone());
+            let failure = Failure::new(
+                FailureKind::Malformed,
+                "read credentials in",
+                self.file.clone(),
+            );
             failure.because(format!("it has no line `{name}=…`"))
         })
     }
@@ -68,7 +89,10 @@ mod tests {
     use super::*;
 
     fn credentials(text: &str) -> Credentials {
-        Credentials { text: Secret::new(text), file: "/etc/minio".into() }
+        Credentials {
+            text: Secret::new(text),
+            file: "/etc/minio".into(),
+        }
     }
 
     #[test]
@@ -79,15 +103,22 @@ mod tests {
             "[default]\naws_access_key_id = odin\naws_secret_access_key = a=b/c+d==",
         ] {
             let credentials = credentials(text);
-            let found = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"].map(|name| credentials.get(name).unwrap());
-            assert_eq!([found[0].reveal(), found[1].reveal()], ["odin", "a=b/c+d=="], "{text}");
+            let found = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"]
+                .map(|name| credentials.get(name).unwrap());
+            assert_eq!(
+                [found[0].reveal(), found[1].reveal()],
+                ["odin", "a=b/c+d=="],
+                "{text}"
+            );
             assert_eq!(credentials.find("AWS_SESSION_TOKEN"), None);
         }
     }
 
     #[test]
     fn a_missing_variable_is_named_and_nothing_else_of_the_file() {
-        let failure = credentials("hunter2").get("RESTIC_REST_PASSWORD").unwrap_err();
+        let failure = credentials("hunter2")
+            .get("RESTIC_REST_PASSWORD")
+            .unwrap_err();
         assert_eq!(
             chain(&failure),
             "read credentials in /etc/minio: malformed: it has no line `RESTIC_REST_PASSWORD=…`"

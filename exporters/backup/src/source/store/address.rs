@@ -63,7 +63,9 @@ pub enum AddressError {
     #[error("the address has no valid host")]
     Host,
     /// `user:password@`.
-    #[error("a password does not belong in an address; put it into the file that `credentials-file` names")]
+    #[error(
+        "a password does not belong in an address; put it into the file that `credentials-file` names"
+    )]
     Password,
     /// An S3 address without one.
     #[error("the address has no bucket; expected `s3:https://HOST/BUCKET/PREFIX`")]
@@ -80,11 +82,22 @@ impl FromStr for Address {
         if let Some(url) = text.strip_prefix("rest:") {
             let server = Server::parse(url)?;
             let path = server.path.trim_end_matches('/');
-            let url = format!("{}/{path}{}", server.root, if path.is_empty() { "" } else { "/" });
-            return Ok(Address::Rest(RestAddress { url, user: server.user }));
+            let url = format!(
+                "{}/{path}{}",
+                server.root,
+                if path.is_empty() { "" } else { "/" }
+            );
+            return Ok(Address::Rest(RestAddress {
+                url,
+                user: server.user,
+            }));
         }
         let path = text.strip_prefix("local:").unwrap_or(text);
-        if path.starts_with('/') { Ok(Address::Folder(path.into())) } else { Err(AddressError::Unknown) }
+        if path.starts_with('/') {
+            Ok(Address::Folder(path.into()))
+        } else {
+            Err(AddressError::Unknown)
+        }
     }
 }
 
@@ -95,7 +108,11 @@ impl FromStr for S3Address {
         let url = text.strip_prefix("s3:").ok_or(AddressError::Unknown)?;
         // The default scheme is https, also in the older syntax `s3://HOST/BUCKET`.
         let url = url.trim_start_matches('/');
-        let server = Server::parse(&if url.contains("://") { url.to_owned() } else { format!("https://{url}") })?;
+        let server = Server::parse(&if url.contains("://") {
+            url.to_owned()
+        } else {
+            format!("https://{url}")
+        })?;
         let (bucket, prefix) = server.path.split_once('/').unwrap_or((&server.path, ""));
         let prefix = prefix.trim_matches('/');
         match (bucket, &server.user) {
@@ -104,7 +121,11 @@ impl FromStr for S3Address {
             (bucket, None) => Ok(S3Address {
                 server: server.root,
                 bucket: bucket.to_owned(),
-                prefix: if prefix.is_empty() { String::new() } else { format!("{prefix}/") },
+                prefix: if prefix.is_empty() {
+                    String::new()
+                } else {
+                    format!("{prefix}/")
+                },
             }),
         }
     }
@@ -129,26 +150,41 @@ impl S3Address {
         storage_at(&self.server)
     }
 
-    /// The server to ask, and the region to sign for. `configured` is the key `region`, `default` is `AWS_DEFAULT_REGION`.
-    pub(crate) fn endpoint(&self, configured: Option<&str>, default: Option<&str>) -> (String, String) {
+    /// The server to ask, and the region to sign for. `configured` is the key `region`, `default`
+    /// is `AWS_DEFAULT_REGION`.
+    pub(crate) fn endpoint(
+        &self,
+        configured: Option<&str>,
+        default: Option<&str>,
+    ) -> (String, String) {
         let in_host = self.region_of_amazon().filter(|_| self.server != AMAZON);
         let region = configured.or(in_host).or(default).unwrap_or("us-east-1");
         // Like restic: that host serves only its own region.
         let is_elsewhere = self.server == AMAZON && region != "us-east-1";
-        let server = if is_elsewhere { format!("https://s3.{region}.amazonaws.com") } else { self.server.clone() };
+        let server = if is_elsewhere {
+            format!("https://s3.{region}.amazonaws.com")
+        } else {
+            self.server.clone()
+        };
         (server, region.to_owned())
     }
 
-    /// The region in an Amazon host name such as `s3.eu-central-1.amazonaws.com`. Without one it is us-east-1.
+    /// The region in an Amazon host name such as `s3.eu-central-1.amazonaws.com`. Without one it is
+    /// us-east-1.
     pub(crate) fn region_of_amazon(&self) -> Option<&str> {
         let host = self.server.strip_prefix("https://s3.")?;
-        if host == "amazonaws.com" { Some("us-east-1") } else { host.strip_suffix(".amazonaws.com") }
+        if host == "amazonaws.com" {
+            Some("us-east-1")
+        } else {
+            host.strip_suffix(".amazonaws.com")
+        }
     }
 }
 
 /// The parts of `http://user@host:port/path`.
 struct Server {
-    /// Scheme and host without the default port, as the `Host` header has it: that header is signed.
+    /// Scheme and host without the default port, as the `Host` header has it: that header is
+    /// signed.
     root: String,
     user: Option<String>,
     /// Without the slash before it.
@@ -169,9 +205,16 @@ impl Server {
             Some((user, host)) => (Some(user.to_owned()), host),
             None => (None, authority),
         };
-        let root = format!("{scheme}://{}", host.strip_suffix(usual_port).unwrap_or(host));
+        let root = format!(
+            "{scheme}://{}",
+            host.strip_suffix(usual_port).unwrap_or(host)
+        );
         match Request::new(Method::GET, &format!("{root}/")) {
-            Ok(_) if !host.contains(['?', '#']) => Ok(Server { root, user, path: path.to_owned() }),
+            Ok(_) if !host.contains(['?', '#']) => Ok(Server {
+                root,
+                user,
+                path: path.to_owned(),
+            }),
             _ => Err(AddressError::Host),
         }
     }
@@ -218,16 +261,37 @@ mod tests {
         for (text, shown) in [
             ("/srv/restic", "/srv/restic"),
             ("local:/srv/restic", "/srv/restic"),
-            ("rest:http://odin@nas.lan:8000/photos", "rest:http://nas.lan:8000/photos/"),
+            (
+                "rest:http://odin@nas.lan:8000/photos",
+                "rest:http://nas.lan:8000/photos/",
+            ),
             ("rest:https://nas.lan:443/", "rest:https://nas.lan/"),
-            ("s3:http://minio.lan:9000/backups/restic/odin", "s3:http://minio.lan:9000/backups/restic/odin/"),
-            ("s3:s3.amazonaws.com/backups", "s3:https://s3.amazonaws.com/backups/"),
-            ("s3://s3.amazonaws.com/backups/restic/", "s3:https://s3.amazonaws.com/backups/restic/"),
-            ("s3:http://[fd00::1]:9000/backups", "s3:http://[fd00::1]:9000/backups/"),
+            (
+                "s3:http://minio.lan:9000/backups/restic/odin",
+                "s3:http://minio.lan:9000/backups/restic/odin/",
+            ),
+            (
+                "s3:s3.amazonaws.com/backups",
+                "s3:https://s3.amazonaws.com/backups/",
+            ),
+            (
+                "s3://s3.amazonaws.com/backups/restic/",
+                "s3:https://s3.amazonaws.com/backups/restic/",
+            ),
+            (
+                "s3:http://[fd00::1]:9000/backups",
+                "s3:http://[fd00::1]:9000/backups/",
+            ),
         ] {
-            assert_eq!(text.parse::<Address>().unwrap().to_string(), shown, "{text}");
+            assert_eq!(
+                text.parse::<Address>().unwrap().to_string(),
+                shown,
+                "{text}"
+            );
         }
-        let Ok(Address::Rest(rest)) = "rest:http://odin@nas.lan:8000/".parse() else { panic!("a REST server") };
+        let Ok(Address::Rest(rest)) = "rest:http://odin@nas.lan:8000/".parse() else {
+            panic!("a REST server")
+        };
         assert_eq!(rest.user.as_deref(), Some("odin"));
     }
 
@@ -236,13 +300,40 @@ mod tests {
         for (server, configured, default, asked, region) in [
             ("minio.lan", None, None, "minio.lan", "us-east-1"),
             ("minio.lan", None, Some("garage"), "minio.lan", "garage"),
-            ("minio.lan", Some("home"), Some("garage"), "minio.lan", "home"),
-            ("s3.amazonaws.com", None, None, "s3.amazonaws.com", "us-east-1"),
-            ("s3.amazonaws.com", None, Some("eu-west-1"), "s3.eu-west-1.amazonaws.com", "eu-west-1"),
-            ("s3.eu-west-2.amazonaws.com", None, Some("eu-west-1"), "s3.eu-west-2.amazonaws.com", "eu-west-2"),
+            (
+                "minio.lan",
+                Some("home"),
+                Some("garage"),
+                "minio.lan",
+                "home",
+            ),
+            (
+                "s3.amazonaws.com",
+                None,
+                None,
+                "s3.amazonaws.com",
+                "us-east-1",
+            ),
+            (
+                "s3.amazonaws.com",
+                None,
+                Some("eu-west-1"),
+                "s3.eu-west-1.amazonaws.com",
+                "eu-west-1",
+            ),
+            (
+                "s3.eu-west-2.amazonaws.com",
+                None,
+                Some("eu-west-1"),
+                "s3.eu-west-2.amazonaws.com",
+                "eu-west-2",
+            ),
         ] {
             let address: S3Address = format!("s3:{server}/backups").parse().unwrap();
-            assert_eq!(address.endpoint(configured, default), (format!("https://{asked}"), region.to_owned()));
+            assert_eq!(
+                address.endpoint(configured, default),
+                (format!("https://{asked}"), region.to_owned())
+            );
         }
     }
 
@@ -252,8 +343,14 @@ mod tests {
             ("restic", AddressError::Unknown),
             ("sftp:odin@nas:/srv/restic", AddressError::Unknown),
             ("rest:nas.lan:8000", AddressError::Unknown),
-            ("rest:http://odin:hunter2@nas.lan:8000/", AddressError::Password),
-            ("s3:https://key:hunter2@minio.lan/bucket", AddressError::Password),
+            (
+                "rest:http://odin:hunter2@nas.lan:8000/",
+                AddressError::Password,
+            ),
+            (
+                "s3:https://key:hunter2@minio.lan/bucket",
+                AddressError::Password,
+            ),
             ("s3:https://key@minio.lan/bucket", AddressError::Password),
             ("s3:https://minio.lan", AddressError::Bucket),
             ("s3:https:///bucket", AddressError::Host),

@@ -14,12 +14,15 @@ pub(crate) struct Fake {
 }
 
 impl Fake {
-    /// Sends what `respond` returns for the head of each request. After a response with `connection: close` the connection is
-    /// closed.
+    /// Sends what `respond` returns for the head of each request. After a response with
+    /// `connection: close` the connection is closed.
     pub(crate) fn start(respond: impl Fn(&str) -> String + Clone + Send + 'static) -> Fake {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let (requests, connections) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicUsize::new(0)));
+        let (requests, connections) = (
+            Arc::new(Mutex::new(Vec::new())),
+            Arc::new(AtomicUsize::new(0)),
+        );
         let (seen, count) = (Arc::clone(&requests), Arc::clone(&connections));
         thread::spawn(move || {
             for stream in listener.incoming().map_while(Result::ok) {
@@ -28,7 +31,11 @@ impl Fake {
                 thread::spawn(move || serve(stream, &seen, respond));
             }
         });
-        Fake { url, requests, connections }
+        Fake {
+            url,
+            requests,
+            connections,
+        }
     }
 
     /// The request line and headers of each request so far.
@@ -38,7 +45,10 @@ impl Fake {
 
     /// Path and query of each request so far.
     pub(crate) fn targets(&self) -> Vec<String> {
-        self.heads().iter().map(|head| head.split(' ').nth(1).unwrap().to_owned()).collect()
+        self.heads()
+            .iter()
+            .map(|head| head.split(' ').nth(1).unwrap().to_owned())
+            .collect()
     }
 
     pub(crate) fn connections(&self) -> usize {
@@ -48,7 +58,10 @@ impl Fake {
 
 /// A complete response.
 pub(crate) fn response(status: &str, headers: &str, body: &str) -> String {
-    format!("HTTP/1.1 {status}\r\n{headers}content-length: {}\r\n\r\n{body}", body.len())
+    format!(
+        "HTTP/1.1 {status}\r\n{headers}content-length: {}\r\n\r\n{body}",
+        body.len()
+    )
 }
 
 fn serve(mut stream: TcpStream, seen: &Mutex<Vec<String>>, respond: impl Fn(&str) -> String) {
@@ -60,7 +73,9 @@ fn serve(mut stream: TcpStream, seen: &Mutex<Vec<String>>, respond: impl Fn(&str
             let text = String::from_utf8(std::mem::take(&mut head)).unwrap();
             let response = respond(&text);
             seen.lock().unwrap().push(text);
-            if stream.write_all(response.as_bytes()).is_err() || response.contains("connection: close") {
+            if stream.write_all(response.as_bytes()).is_err()
+                || response.contains("connection: close")
+            {
                 return;
             }
         }

@@ -19,8 +19,9 @@ const BODY_LIMIT: usize = 8 * 1024 * 1024;
 const CA_LIMIT: usize = 256 * 1024;
 
 thread_local! {
-    /// The client of the last request, with its `ca_file`. It takes several open files, too many to keep for each of hundreds of
-    /// targets, and is closed when the thread of a reading ends. A TLS error closes it too, because `ca_file` may have changed.
+    /// The client of the last request, with its `ca_file`. It takes several open files, too many to
+    /// keep for each of hundreds of targets, and is closed when the thread of a reading ends. A TLS
+    /// error closes it too, because `ca_file` may have changed.
     static OPEN: Cell<Option<(Option<PathBuf>, Runtime, Client)>> = const { Cell::new(None) };
 }
 
@@ -31,13 +32,14 @@ pub(crate) struct Http {
 }
 
 impl Http {
-    /// A client that trusts the certificates in `ca_file` besides the public ones. The file is not read yet.
+    /// A client that trusts the certificates in `ca_file` besides the public ones. The file is not
+    /// read yet.
     pub(crate) fn new(ca_file: Option<PathBuf>) -> Http {
         Http { ca_file }
     }
 
-    /// Sends a GET request and returns the response, whatever its status. `failed` creates the failure of a given kind.
-    /// Blocks for at most [`DEADLINE`].
+    /// Sends a GET request and returns the response, whatever its status. `failed` creates the
+    /// failure of a given kind. Blocks for at most [`DEADLINE`].
     pub(crate) fn get(
         &mut self,
         url: &str,
@@ -48,7 +50,8 @@ impl Http {
             Some((ca_file, runtime, client)) if ca_file == self.ca_file => (runtime, client),
             _ => self.open()?,
         };
-        let response = request(url, headers).and_then(|request| runtime.block_on(client.send(request)));
+        let response =
+            request(url, headers).and_then(|request| runtime.block_on(client.send(request)));
         match &response {
             Err(error) if error.kind == ErrorKind::Tls => {}
             _ => OPEN.set(Some((self.ca_file.clone(), runtime, client))),
@@ -57,7 +60,11 @@ impl Http {
     }
 
     fn open(&self) -> Result<(Runtime, Client), Failure> {
-        let extra_roots = self.ca_file.as_deref().map(|file| bounded::read(file, CA_LIMIT)).transpose();
+        let extra_roots = self
+            .ca_file
+            .as_deref()
+            .map(|file| bounded::read(file, CA_LIMIT))
+            .transpose();
         let settings = Settings {
             deadline: DEADLINE,
             body_limit: BODY_LIMIT,
@@ -67,18 +74,28 @@ impl Http {
             ..Settings::default()
         };
         let client = Client::new(settings).map_err(|error| {
-            let file = self.ca_file.as_deref().unwrap_or("".as_ref()).display().to_string();
+            let file = self
+                .ca_file
+                .as_deref()
+                .unwrap_or("".as_ref())
+                .display()
+                .to_string();
             Failure::new(FailureKind::Malformed, "use the certificates in", file).because(error)
         })?;
         let runtime = Builder::new_current_thread().enable_all().build();
-        let runtime =
-            runtime.map_err(|error| Failure::new(FailureKind::Refused, "start", "HTTP client").because(error))?;
+        let runtime = runtime.map_err(|error| {
+            Failure::new(FailureKind::Refused, "start", "HTTP client").because(error)
+        })?;
         Ok((runtime, client))
     }
 }
 
 fn request(url: &str, headers: &[(&str, &str)]) -> Result<Request, Error> {
-    headers.iter().try_fold(Request::new(Method::GET, url)?, |request, (name, value)| request.header(name, value))
+    headers
+        .iter()
+        .try_fold(Request::new(Method::GET, url)?, |request, (name, value)| {
+            request.header(name, value)
+        })
 }
 
 fn kind(error: &Error) -> FailureKind {
@@ -96,11 +113,12 @@ fn kind(error: &Error) -> FailureKind {
 fn advice(error: &Error) -> String {
     let text = error.to_string();
     match error.kind {
-        ErrorKind::Tls => format!("{text}; if the certificate is not from a public CA, set `ca-file`"),
+        ErrorKind::Tls => {
+            format!("{text}; if the certificate is not from a public CA, set `ca-file`")
+        }
         _ => text,
     }
 }
 
 /// The message for a redirect. It is not followed, because the request has credentials.
-pub(crate) const REDIRECT: &str =
-    "the server redirects to another address; configure that address, often https:// instead of http://";
+pub(crate) const REDIRECT: &str = "the server redirects to another address; configure that address, often https:// instead of http://";

@@ -27,7 +27,10 @@ const PROVIDERS: [&str; 16] = [
 /// Where the backups on the server with this address are.
 pub(crate) fn storage_at(address: &str) -> Storage {
     let host = host_of(address).unwrap_or_default();
-    let is_in = |domain: &&str| host.strip_suffix(domain).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'));
+    let is_in = |domain: &&str| {
+        host.strip_suffix(domain)
+            .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+    };
     match host.as_str() {
         "" => Storage::Unknown,
         _ if PROVIDERS.iter().any(is_in) => Storage::Cloud,
@@ -42,10 +45,16 @@ mod tests {
     #[test]
     fn a_server_is_named_by_its_host_unless_it_is_rented() {
         for (address, storage) in [
-            ("http://odin@NAS.lan:8000/photos/", Storage::Server("nas.lan".into())),
+            (
+                "http://odin@NAS.lan:8000/photos/",
+                Storage::Server("nas.lan".into()),
+            ),
             ("http://[fd00::1]:9000", Storage::Server("fd00::1".into())),
             ("s3.eu-central-003.backblazeb2.com", Storage::Cloud),
-            ("https://not-rsync.net", Storage::Server("not-rsync.net".into())),
+            (
+                "https://not-rsync.net",
+                Storage::Server("not-rsync.net".into()),
+            ),
             ("", Storage::Unknown),
         ] {
             assert_eq!(storage_at(address), storage);

@@ -1,4 +1,5 @@
-//! A repository on a restic REST server (restic's `doc/REST_backend.rst`): rest-server, or `rclone serve restic`.
+//! A repository on a restic REST server (restic's `doc/REST_backend.rst`): rest-server, or
+//! `rclone serve restic`.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -34,15 +35,28 @@ impl Rest {
     #[must_use]
     pub fn new(address: RestAddress, access: Access) -> Rest {
         let http = Http::new(access.ca_file.clone());
-        Rest { address, access, http }
+        Rest {
+            address,
+            access,
+            http,
+        }
     }
 
-    fn request(&mut self, doing: &'static str, path: &str, range: Option<&str>) -> Result<Response, Failure> {
+    fn request(
+        &mut self,
+        doing: &'static str,
+        path: &str,
+        range: Option<&str>,
+    ) -> Result<Response, Failure> {
         let url = format!("{}{}", self.address.url, encoded_path(path));
         let failed = |kind| Failure::new(kind, doing, format!("rest:{url}"));
         let mut headers = vec![("accept", LIST)];
         let authorization = self.authorization()?;
-        headers.extend(authorization.as_deref().map(|value| ("authorization", value)));
+        headers.extend(
+            authorization
+                .as_deref()
+                .map(|value| ("authorization", value)),
+        );
         headers.extend(range.map(|range| ("range", range)));
         let response = self.http.get(&url, &headers, failed)?;
         match response.status {
@@ -60,26 +74,33 @@ impl Rest {
 
     /// Basic authentication, if there is a password.
     fn authorization(&self) -> Result<Option<String>, Failure> {
-        let Some(credentials) = self.access.credentials()? else { return Ok(None) };
+        let Some(credentials) = self.access.credentials()? else {
+            return Ok(None);
+        };
         let password = credentials.get("RESTIC_REST_PASSWORD")?;
         let user = match &self.address.user {
             Some(user) => user.clone(),
             None => credentials.get("RESTIC_REST_USERNAME")?.reveal().to_owned(),
         };
-        Ok(Some(format!("Basic {}", BASE64_STANDARD.encode(format!("{user}:{}", password.reveal())))))
+        Ok(Some(format!(
+            "Basic {}",
+            BASE64_STANDARD.encode(format!("{user}:{}", password.reveal()))
+        )))
     }
 }
 
 impl Store for Rest {
     fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure> {
         let response = match self.request("list", &format!("{folder}/"), None) {
-            // If `config` is missing too, there is no repository here, perhaps because its disk is not mounted.
+            // If `config` is missing too, there is no repository here, perhaps because its disk is
+            // not mounted.
             Err(failure) if failure.kind == FailureKind::Absent => {
                 return self.request("find", "config", None).map(|_| Vec::new());
             }
             response => response?,
         };
-        let failed = |kind| Failure::new(kind, "list", format!("rest:{}{folder}/", self.address.url));
+        let failed =
+            |kind| Failure::new(kind, "list", format!("rest:{}{folder}/", self.address.url));
         let listed: Vec<Listed> = serde_json::from_slice(&response.body).map_err(|_| {
             failed(FailureKind::Malformed)
                 .because("the response is not a list; is this the address of a restic REST server?")
@@ -87,7 +108,14 @@ impl Store for Rest {
         if listed.len() > limit {
             return Err(failed(FailureKind::Oversized).because(format!("more than {limit} files")));
         }
-        Ok(listed.into_iter().map(|Listed { name, size }| Entry { name, size, modified: None }).collect())
+        Ok(listed
+            .into_iter()
+            .map(|Listed { name, size }| Entry {
+                name,
+                size,
+                modified: None,
+            })
+            .collect())
     }
 
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
@@ -97,10 +125,17 @@ impl Store for Rest {
 
     /// The server hides the folders below `data`.
     fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
-        let pack = name.strip_prefix("data/").and_then(|rest| rest.split_once('/'));
+        let pack = name
+            .strip_prefix("data/")
+            .and_then(|rest| rest.split_once('/'));
         let name = pack.map_or_else(|| name.to_owned(), |(_, pack)| format!("data/{pack}"));
         let response = self.request("read", &name, Some(&range(offset, length)))?;
-        ranged(response, offset, length, &format!("rest:{}{name}", self.address.url))
+        ranged(
+            response,
+            offset,
+            length,
+            &format!("rest:{}{name}", self.address.url),
+        )
     }
 
     fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {

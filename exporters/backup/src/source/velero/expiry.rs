@@ -1,4 +1,5 @@
-//! Pure: whether Backups that are gone have expired or were deleted. Only a Backup says when it expires, so that is remembered.
+//! Pure: whether Backups that are gone have expired or were deleted. Only a Backup says when it
+//! expires, so that is remembered.
 
 use std::collections::BTreeMap;
 
@@ -24,13 +25,24 @@ pub(super) struct Remembered {
 }
 
 /// Marks the items that have lost nothing but expired Backups, and returns what to remember.
-pub(super) fn follow(before: &Memory, reading: &mut Reading, volumes: &mut Volumes, now: Timestamp) -> Memory {
+pub(super) fn follow(
+    before: &Memory,
+    reading: &mut Reading,
+    volumes: &mut Volumes,
+    now: Timestamp,
+) -> Memory {
     let (mut memory, nothing) = (Memory::new(), Remembered::default());
     for (name, item) in reading.items.iter_mut().filter(|(_, item)| !item.is_extra) {
-        let (before, backups) =
-            (before.get(name).unwrap_or(&nothing), volumes.expiries.remove(name).unwrap_or_default());
-        let gone = before.backups.iter().filter(|(backup, _)| !backups.contains_key(*backup));
-        let were_due = gone.map(|(_, expires)| expires.is_some_and(|time| time <= now.as_second() + FAST_CLOCK));
+        let (before, backups) = (
+            before.get(name).unwrap_or(&nothing),
+            volumes.expiries.remove(name).unwrap_or_default(),
+        );
+        let gone = before
+            .backups
+            .iter()
+            .filter(|(backup, _)| !backups.contains_key(*backup));
+        let were_due = gone
+            .map(|(_, expires)| expires.is_some_and(|time| time <= now.as_second() + FAST_CLOCK));
         let has_expired = were_due.min().unwrap_or(before.has_expired);
         // The last success stays, so that the next Backup is due at its time.
         item.is_runs = has_expired;
@@ -40,7 +52,13 @@ pub(super) fn follow(before: &Memory, reading: &mut Reading, volumes: &mut Volum
                 "The last good Backup of {name} has expired, and Velero has deleted it. Give the Schedule a longer `ttl`."
             ));
         }
-        memory.insert(name.clone(), Remembered { backups, has_expired });
+        memory.insert(
+            name.clone(),
+            Remembered {
+                backups,
+                has_expired,
+            },
+        );
     }
     memory
 }

@@ -1,7 +1,8 @@
 //! Whether there is something in a dataset that needs a backup.
 //!
-//! Sizes cannot tell a small file from none: an empty dataset takes 24 kB on one pool and 200 kB on another, and one more mount point
-//! may take more than a file. So the objects of a small dataset are counted.
+//! Sizes cannot tell a small file from none: an empty dataset takes 24 kB on one pool and 200 kB on
+//! another, and one more mount point may take more than a file. So the objects of a small dataset
+//! are counted.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ use super::tree::Tree;
 
 /// The objects of a new file system: its root folder, and five that ZFS needs.
 const OWN_OBJECTS: u64 = 6;
-/// An empty dataset or zvol has 6 to 42 KiB before compression, and more only with sectors of over 4 KiB (bytes).
+/// An empty dataset or zvol has 6 to 42 KiB before compression, and more only with sectors of over
+/// 4 KiB (bytes).
 const EMPTY: u64 = 128 * 1024;
 /// A folder for a mount point takes less than this (bytes).
 const FOLDER: u64 = 16 * 1024;
@@ -25,11 +27,13 @@ const SMALL: u64 = 1024 * 1024;
 #[derive(Debug, Default)]
 pub(crate) struct Counts(BTreeMap<String, (Facts, bool)>);
 
-/// While these are the same, nothing is counted again: two sizes, the bytes written, and the folders for mount points.
+/// While these are the same, nothing is counted again: two sizes, the bytes written, and the
+/// folders for mount points.
 type Facts = (u64, Option<u64>, Option<u64>, u64);
 
 impl Counts {
-    /// Whether there is something in a dataset besides so many `folders` for mount points. True if it is not known.
+    /// Whether there is something in a dataset besides so many `folders` for mount points. True if
+    /// it is not known.
     pub(crate) fn has_data(
         &mut self,
         datasets: &mut Datasets,
@@ -47,7 +51,9 @@ impl Counts {
             return Ok(*has_data);
         }
         let most = OWN_OBJECTS + folders;
-        let has_data = datasets.objects(name, most + 1)?.map_or(is_large, |objects| objects > most);
+        let has_data = datasets
+            .objects(name, most + 1)?
+            .map_or(is_large, |objects| objects > most);
         self.0.insert(name.to_owned(), (facts, has_data));
         Ok(has_data)
     }
@@ -58,9 +64,16 @@ impl Counts {
     }
 }
 
-/// Whether a dataset needs no backup: its user property says so, or it has none and is swap or a layer of a container image.
+/// Whether a dataset needs no backup: its user property says so, or it has none and is swap or a
+/// layer of a container image.
 pub(crate) fn is_scratch(name: &str, properties: &Properties) -> bool {
-    match properties.backup.as_deref().map(str::to_ascii_lowercase).as_deref().map(str::trim) {
+    match properties
+        .backup
+        .as_deref()
+        .map(str::to_ascii_lowercase)
+        .as_deref()
+        .map(str::trim)
+    {
         Some("none" | "no" | "false" | "off" | "scratch") => true,
         Some("" | "-") | None => is_swap(name, properties) || is_layer(name, properties),
         Some(_) => false,

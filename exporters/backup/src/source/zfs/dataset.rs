@@ -56,7 +56,8 @@ impl Dataset {
             self.listing = listing;
         }
         let mut items = self.items.clone();
-        let is_closed = |own| received::is_closed(datasets.machine(), &config.dataset.below(found.path), own);
+        let is_closed =
+            |own| received::is_closed(datasets.machine(), &config.dataset.below(found.path), own);
         if config.replica_of.is_none() && (self.were_received || found.own.is_some_and(is_closed)) {
             for (series, item) in &mut items {
                 item.schedule = pace::received_schedule(*series, &item.backups);
@@ -65,10 +66,18 @@ impl Dataset {
         Ok(items)
     }
 
-    fn list(&mut self, datasets: &mut Datasets, config: &Config, found: Found<'_>) -> Result<(), Failure> {
+    fn list(
+        &mut self,
+        datasets: &mut Datasets,
+        config: &Config,
+        found: Found<'_>,
+    ) -> Result<(), Failure> {
         self.details.begin();
-        let (dataset, series, details) =
-            (config.dataset.below(found.path), config.series.as_deref(), &mut self.details);
+        let (dataset, series, details) = (
+            config.dataset.below(found.path),
+            config.series.as_deref(),
+            &mut self.details,
+        );
         let Some(original) = &config.replica_of else {
             let newest;
             (self.items, newest) = snapshots::items(datasets, &dataset, series, details)?;
@@ -77,13 +86,28 @@ impl Dataset {
         };
         let item = if found.original.is_some() {
             let item;
-            (item, self.progress) = replica::item(datasets, &dataset, &original.below(found.path), series, details)?;
+            (item, self.progress) = replica::item(
+                datasets,
+                &dataset,
+                &original.below(found.path),
+                series,
+                details,
+            )?;
             item
         } else {
-            // Without the original, nobody can tell the snapshots that were made on the copy from those that were received.
-            let received = self.items.remove(&Series::Chosen).and_then(|item| item.backups.last().cloned());
+            // Without the original, nobody can tell the snapshots that were made on the copy from
+            // those that were received.
+            let received = self
+                .items
+                .remove(&Series::Chosen)
+                .and_then(|item| item.backups.last().cloned());
             self.progress = None;
-            replica::orphan(datasets, &dataset, received.map(|newest| newest.finished), details)?
+            replica::orphan(
+                datasets,
+                &dataset,
+                received.map(|newest| newest.finished),
+                details,
+            )?
         };
         self.items = BTreeMap::from([(Series::Chosen, item)]);
         Ok(())
@@ -91,8 +115,11 @@ impl Dataset {
 
     /// Notes the state of an unfinished `zfs receive`. Whether it gets no data any more.
     pub(super) fn is_interrupted(&mut self, token: Option<String>, now: Timestamp) -> bool {
-        let since =
-            self.receive.take().filter(|(before, _)| Some(before) == token.as_ref()).map_or(now, |(_, since)| since);
+        let since = self
+            .receive
+            .take()
+            .filter(|(before, _)| Some(before) == token.as_ref())
+            .map_or(now, |(_, since)| since);
         self.receive = token.map(|token| (token, since));
         self.receive.is_some() && now.as_second() - since.as_second() >= INTERRUPTED
     }

@@ -1,12 +1,16 @@
 //! Snapshots of ZFS datasets, and their replication to another pool.
 //!
-//! - [`reader`]: when a target is read. [`target`]: all its datasets as one reading. [`dataset`]: one of them.
-//! - [`snapshots`]: what is kept of a long list of snapshots, and the item that it makes. [`pace`]: when the next one is due.
+//! - [`reader`]: when a target is read. [`target`]: all its datasets as one reading. [`dataset`]:
+//!   one of them.
+//! - [`snapshots`]: what is kept of a long list of snapshots, and the item that it makes. [`pace`]:
+//!   when the next one is due.
 //! - [`received`]: whether a dataset is a copy.
 //! - [`replica`]: which snapshots of a copy came from the original.
-//! - [`tree`], [`mounts`], [`data`], [`survey`]: which datasets there are, where they are mounted, whether something is in them, and
-//!   which are copies. The list of all datasets and `discover` use them too.
-//! - [`child`]: the child process that asks the kernel, shared by all. [`check`]: what the verb `check` asks it.
+//! - [`tree`], [`mounts`], [`data`], [`survey`]: which datasets there are, where they are mounted,
+//!   whether something is in them, and which are copies. The list of all datasets and `discover`
+//!   use them too.
+//! - [`child`]: the child process that asks the kernel, shared by all. [`check`]: what the verb
+//!   `check` asks it.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -73,21 +77,30 @@ impl Name {
 
     /// The dataset at `path` below this one; this one if `path` is empty.
     fn below(&self, path: &str) -> String {
-        if path.is_empty() { self.0.clone() } else { format!("{}/{path}", self.0) }
+        if path.is_empty() {
+            self.0.clone()
+        } else {
+            format!("{}/{path}", self.0)
+        }
     }
 }
 
 impl Config {
     /// Whether it is the copy of a dataset on another pool.
     fn is_elsewhere(&self) -> bool {
-        self.replica_of.as_ref().is_some_and(|original| original.pool() != self.dataset.pool())
+        self.replica_of
+            .as_ref()
+            .is_some_and(|original| original.pool() != self.dataset.pool())
     }
 
-    /// Whether the dataset at this path is left out, by its own name or that of its original, or is below such a one.
+    /// Whether the dataset at this path is left out, by its own name or that of its original, or is
+    /// below such a one.
     fn excludes(&self, path: &str) -> bool {
         let roots = || std::iter::once(&self.dataset).chain(&self.replica_of);
-        let mut paths =
-            self.exclude.iter().flat_map(|name| roots().filter_map(|root| tree::path_below(&name.0, &root.0)));
+        let mut paths = self
+            .exclude
+            .iter()
+            .flat_map(|name| roots().filter_map(|root| tree::path_below(&name.0, &root.0)));
         paths.any(|excluded| !excluded.is_empty() && tree::path_below(path, excluded).is_some())
     }
 }
@@ -100,7 +113,11 @@ impl Open for Config {
     fn open_scheduled(&self, paths: &Paths) -> Box<dyn Source> {
         // Its schedule cannot be that of an hourly and of a monthly series: any snapshot counts.
         let series = self.series.clone().or_else(|| Some("*".to_owned()));
-        Config { series, ..self.clone() }.open(paths)
+        Config {
+            series,
+            ..self.clone()
+        }
+        .open(paths)
     }
 
     fn replica(&self) -> Option<&str> {
@@ -116,7 +133,11 @@ impl Open for Config {
 
     fn note(&self) -> Option<String> {
         let pool = self.dataset.pool();
-        let note = || format!("snapshots are lost if pool {pool} is lost; a backup needs a copy on another pool");
+        let note = || {
+            format!(
+                "snapshots are lost if pool {pool} is lost; a backup needs a copy on another pool"
+            )
+        };
         (!self.is_elsewhere()).then(note)
     }
 }

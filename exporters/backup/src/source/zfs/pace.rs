@@ -10,8 +10,9 @@ use crate::model::{Backup, Schedule};
 use crate::parse::snapshot_name::Series;
 
 const HOUR: u64 = 3600;
-/// Snapshots whose name says nothing are expected by the default schedule, unless there is usually more time than this between two
-/// of them. They are never expected more often: some tools make them only in working hours.
+/// Snapshots whose name says nothing are expected by the default schedule, unless there is usually
+/// more time than this between two of them. They are never expected more often: some tools make
+/// them only in working hours.
 const SLOW: Duration = Duration::from_secs(36 * HOUR);
 /// From Friday to Monday, with a change of the clocks.
 const WEEKEND: Duration = Duration::from_secs(74 * HOUR);
@@ -21,12 +22,16 @@ const REPLICATION: Duration = Duration::from_secs(24 * HOUR);
 /// So many of the newest snapshots show how often they are made, if their name does not say it.
 pub(super) const RECENT: usize = 8;
 
-/// The schedule of snapshots that are made less often than every day. `backups` are in the order of their creation.
+/// The schedule of snapshots that are made less often than every day. `backups` are in the order of
+/// their creation.
 pub(super) fn slow_schedule(backups: &[Backup]) -> Option<Schedule> {
-    usual_gap(backups).filter(|gap| *gap > SLOW).map(Schedule::Every)
+    usual_gap(backups)
+        .filter(|gap| *gap > SLOW)
+        .map(Schedule::Every)
 }
 
-/// The schedule of a series on a dataset that receives it: each snapshot may have to wait for the next replication.
+/// The schedule of a series on a dataset that receives it: each snapshot may have to wait for the
+/// next replication.
 pub(super) fn received_schedule(series: Series, backups: &[Backup]) -> Option<Schedule> {
     let made = match series.schedule() {
         _ if series == Series::SYNCOID => return slow_schedule(backups),
@@ -37,13 +42,22 @@ pub(super) fn received_schedule(series: Series, backups: &[Backup]) -> Option<Sc
     Some(Schedule::Every(made + REPLICATION))
 }
 
-/// The longest time between two of the newest snapshots that is no outage: a weekend, or one that comes again and again.
+/// The longest time between two of the newest snapshots that is no outage: a weekend, or one that
+/// comes again and again.
 fn usual_gap(backups: &[Backup]) -> Option<Duration> {
     let newest = &backups[backups.len().saturating_sub(RECENT)..];
-    let gap = |pair: &[Backup]| Duration::try_from(pair[1].finished.duration_since(pair[0].finished)).ok();
-    let gaps: Vec<_> = newest.windows(2).filter_map(|pair| Some((gap(pair)?, pair[1].finished))).collect();
+    let gap = |pair: &[Backup]| {
+        Duration::try_from(pair[1].finished.duration_since(pair[0].finished)).ok()
+    };
+    let gaps: Vec<_> = newest
+        .windows(2)
+        .filter_map(|pair| Some((gap(pair)?, pair[1].finished)))
+        .collect();
     let is_usual = |(gap, end): &&(Duration, Timestamp)| {
-        let similar = gaps.iter().filter(|(other, _)| *other >= *gap * 2 / 3).count();
+        let similar = gaps
+            .iter()
+            .filter(|(other, _)| *other >= *gap * 2 / 3)
+            .count();
         (similar >= 2 && similar * 3 >= gaps.len()) || is_weekend(*gap, *end)
     };
     gaps.iter().filter(is_usual).map(|(gap, _)| *gap).max()
@@ -51,6 +65,8 @@ fn usual_gap(backups: &[Backup]) -> Option<Duration> {
 
 /// Whether a gap is short enough for a weekend, and has its middle in one.
 fn is_weekend(gap: Duration, end: Timestamp) -> bool {
-    let day = end.checked_sub(gap / 2).map(|middle| TimeZone::UTC.to_datetime(middle).weekday());
+    let day = end
+        .checked_sub(gap / 2)
+        .map(|middle| TimeZone::UTC.to_datetime(middle).weekday());
     gap <= WEEKEND && matches!(day, Ok(Weekday::Saturday | Weekday::Sunday))
 }

@@ -11,13 +11,15 @@ use super::{Config, tree};
 use crate::model::Reading;
 use crate::source::Source;
 
-/// A pool that is imported for its backup may be there for a minute. While it is away, a reading only looks for one file.
+/// A pool that is imported for its backup may be there for a minute. While it is away, a reading
+/// only looks for one file.
 const OFTEN: Duration = Duration::from_secs(10);
 /// A large target is read less often: so much time for each dataset.
 const PER_DATASET: Duration = Duration::from_millis(50);
 /// A pool that has been there for so long stays.
 const VISIT: Duration = Duration::from_secs(12 * 3600);
-/// The exporter may have been started during a backup. A copy is read often for so long after the start.
+/// The exporter may have been started during a backup. A copy is read often for so long after the
+/// start.
 const AFTER_START: Duration = Duration::from_secs(3600);
 
 /// Reads the snapshots of a target.
@@ -26,15 +28,26 @@ pub(super) struct Reader {
     /// Or why the kernel cannot be asked.
     datasets: Result<Datasets, Failure>,
     known: Known,
-    /// For how much longer the pool is read often. It counts the pauses between readings, because the clock may be set meanwhile.
+    /// For how much longer the pool is read often. It counts the pauses between readings, because
+    /// the clock may be set meanwhile.
     often_for: Duration,
     next_in: Option<Duration>,
 }
 
 impl Reader {
     pub(super) fn new(config: Config, datasets: Result<Datasets, Failure>) -> Reader {
-        let often_for = if config.is_elsewhere() { AFTER_START } else { Duration::ZERO };
-        Reader { config, datasets, known: Known::default(), often_for, next_in: None }
+        let often_for = if config.is_elsewhere() {
+            AFTER_START
+        } else {
+            Duration::ZERO
+        };
+        Reader {
+            config,
+            datasets,
+            known: Known::default(),
+            often_for,
+            next_in: None,
+        }
     }
 }
 
@@ -43,7 +56,11 @@ impl Source for Reader {
         let datasets = self.datasets.as_mut().map_err(|failure| failure.again())?;
         let reading = self.known.read(datasets, &self.config, now);
         if let Err(failure) = tree::check_pool(datasets, &self.config.dataset.0) {
-            if datasets.machine().state(self.config.dataset.pool()).is_err() {
+            if datasets
+                .machine()
+                .state(self.config.dataset.pool())
+                .is_err()
+            {
                 // What was read while it left may be incomplete.
                 self.known = Known::default();
                 self.often_for = VISIT;

@@ -9,9 +9,11 @@ use super::mounts::is_mounted;
 use super::snapshots::{Details, Snapshot};
 use crate::parse::snapshot_name::Series;
 
-/// A pool begins a transaction group every 5 seconds, and at least so often with any sensible `zfs_txg_timeout` (seconds).
+/// A pool begins a transaction group every 5 seconds, and at least so often with any sensible
+/// `zfs_txg_timeout` (seconds).
 const SLOWEST_TXG: i64 = 150;
-/// Snapshots that are received in one run are at most so many transaction groups apart, unless they are large.
+/// Snapshots that are received in one run are at most so many transaction groups apart, unless they
+/// are large.
 const RUN: u64 = 60;
 
 /// Whether only `zfs receive` can change a dataset: it is read-only, or not mounted.
@@ -19,8 +21,9 @@ pub(super) fn is_closed(machine: &Machine, name: &str, properties: &Properties) 
     properties.is_read_only || is_mounted(machine, name, properties) == Some(false)
 }
 
-/// Whether the `newest` snapshots of a dataset were received. ZFS does not note that. But a received snapshot keeps the time of its
-/// original and gets a transaction group of this pool, so that snapshots of different hours are only a few groups apart.
+/// Whether the `newest` snapshots of a dataset were received. ZFS does not note that. But a
+/// received snapshot keeps the time of its original and gets a transaction group of this pool, so
+/// that snapshots of different hours are only a few groups apart.
 pub(super) fn were_received(
     datasets: &mut Datasets,
     dataset: &str,
@@ -32,18 +35,34 @@ pub(super) fn were_received(
     if newest.windows(2).any(|pair| distance(pair) < 2) {
         return Ok(false);
     }
-    // One such pair is also made by a machine that was off. A snapshot of syncoid is the last one of its run.
-    let weight = |pair: &[Snapshot]| if Series::of(&pair[1].name) == Series::SYNCOID { 2 } else { 1 };
-    let close: Vec<_> = newest.windows(2).rev().filter(|pair| distance(pair) <= RUN).collect();
+    // One such pair is also made by a machine that was off. A snapshot of syncoid is the last one
+    // of its run.
+    let weight = |pair: &[Snapshot]| {
+        if Series::of(&pair[1].name) == Series::SYNCOID {
+            2
+        } else {
+            1
+        }
+    };
+    let close: Vec<_> = newest
+        .windows(2)
+        .rev()
+        .filter(|pair| distance(pair) <= RUN)
+        .collect();
     let (mut found, mut left) = (0, close.iter().map(|pair| weight(pair)).sum::<u32>());
     for pair in close {
         if found >= 2 || found + left < 2 {
             break;
         }
         left -= weight(pair);
-        let times = details.read(datasets, dataset, &pair[0])?.zip(details.read(datasets, dataset, &pair[1])?);
-        let seconds = times.map_or(0, |((older, _), (newer, _))| newer.as_second() - older.as_second());
-        if u64::try_from(seconds / SLOWEST_TXG).is_ok_and(|groups| groups >= distance(pair).max(4)) {
+        let times = details
+            .read(datasets, dataset, &pair[0])?
+            .zip(details.read(datasets, dataset, &pair[1])?);
+        let seconds = times.map_or(0, |((older, _), (newer, _))| {
+            newer.as_second() - older.as_second()
+        });
+        if u64::try_from(seconds / SLOWEST_TXG).is_ok_and(|groups| groups >= distance(pair).max(4))
+        {
             found += weight(pair);
         }
     }

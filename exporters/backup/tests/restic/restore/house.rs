@@ -35,7 +35,13 @@ pub(super) fn pick<T: Clone>(dice: &mut Dice, all: &[T]) -> T {
 impl House {
     pub(super) fn new(repository: Repository, seed: u64) -> House {
         let (mounts, options) = (String::new(), String::new());
-        let mut house = House { repository, claims: Vec::new(), dice: Dice::new(seed), mounts, options };
+        let mut house = House {
+            repository,
+            claims: Vec::new(),
+            dice: Dice::new(seed),
+            mounts,
+            options,
+        };
         for folder in ["tank/k8s", "other"] {
             house.repository.write(&format!("{folder}/readme"), 100);
         }
@@ -64,7 +70,11 @@ impl House {
             "hard link",
             "sparse",
         ];
-        let kind = if self.dice.chance(550) { pick(&mut self.dice, &KINDS) } else { "plain" };
+        let kind = if self.dice.chance(550) {
+            pick(&mut self.dice, &KINDS)
+        } else {
+            "plain"
+        };
         let (folder, mut files) = (format!("{storage}/{name}"), Vec::new());
         let path = self.repository.path(&folder);
         let mut write = |file: &str, bytes| {
@@ -72,7 +82,12 @@ impl House {
             files.push(noise(&format!("{folder}/{file}"), bytes));
         };
         write("base/table", 3000);
-        for file in ["version", "base/1/2/3/deep", "a \"b\" \\ ä\u{a0}\n/c\t", "logs/today"] {
+        for file in [
+            "version",
+            "base/1/2/3/deep",
+            "a \"b\" \\ ä\u{a0}\n/c\t",
+            "logs/today",
+        ] {
             if self.dice.chance(500) {
                 write(file, pick(&mut self.dice, &[40, 900, 9000]));
             }
@@ -80,26 +95,38 @@ impl House {
         // All of the claim, or one folder of it.
         let part = format!("{name}{}", pick(&mut self.dice, &["", "/base"]));
         let inside = self.repository.path(storage).join(&part);
-        let close = |path: &Path| fs::set_permissions(path, fs::Permissions::from_mode(0o0)).unwrap();
+        let close =
+            |path: &Path| fs::set_permissions(path, fs::Permissions::from_mode(0o0)).unwrap();
         match kind {
             "exclude-file" => fs::write(self.repository.path(name), &part).unwrap(),
             "exclude-if-present" => fs::write(inside.join(".nobackup"), "too large").unwrap(),
-            "exclude-caches" => {
-                fs::write(inside.join("CACHEDIR.TAG"), "Signature: 8a477f597d28d172789f06886806bc55").unwrap()
-            }
+            "exclude-caches" => fs::write(
+                inside.join("CACHEDIR.TAG"),
+                "Signature: 8a477f597d28d172789f06886806bc55",
+            )
+            .unwrap(),
             "exclude-larger-than" => write("base/large", 60_000),
             "pattern" => write("base/main.db", 500),
             "closed" => close(&inside),
             "closed file" => close(&path.join("base/table")),
             "link" => {
-                let moved = self.repository.path(pick(&mut self.dice, &["other", "tank"])).join(name);
+                let moved = self
+                    .repository
+                    .path(pick(&mut self.dice, &["other", "tank"]))
+                    .join(name);
                 fs::rename(&path, &moved).unwrap();
                 symlink(&moved, &path).unwrap();
             }
             // The same files stay below the mount point, where restic cannot see them.
-            "child" => self.mounts += &format!("(cd {folder} && mount -t tmpfs child \"$PWD\" && cp -a . \"$PWD\")\n"),
+            "child" => {
+                self.mounts +=
+                    &format!("(cd {folder} && mount -t tmpfs child \"$PWD\" && cp -a . \"$PWD\")\n")
+            }
             "hard link" => fs::hard_link(path.join("base/table"), path.join("twin")).unwrap(),
-            "sparse" => fs::File::create(path.join("image")).unwrap().set_len(40_000).unwrap(),
+            "sparse" => fs::File::create(path.join("image"))
+                .unwrap()
+                .set_len(40_000)
+                .unwrap(),
             _ => {}
         }
         self.options += &match kind {
@@ -148,13 +175,32 @@ impl House {
 
     /// Damages one repository of three, and says how.
     pub(super) fn damage(&mut self) -> Option<&'static str> {
-        let kinds = ["pack deleted", "pack deleted", "pack deleted", "pack cut", "pack changed", "index deleted"];
-        let kind = self.dice.chance(333).then(|| pick(&mut self.dice, &kinds))?;
-        let folder = self.repository.path(if kind == "index deleted" { "r/index" } else { "r/data" });
-        let files =
-            self.repository.content().into_iter().filter(|(path, _)| path.starts_with(&folder) && path.is_file());
+        let kinds = [
+            "pack deleted",
+            "pack deleted",
+            "pack deleted",
+            "pack cut",
+            "pack changed",
+            "index deleted",
+        ];
+        let kind = self
+            .dice
+            .chance(333)
+            .then(|| pick(&mut self.dice, &kinds))?;
+        let folder = self.repository.path(if kind == "index deleted" {
+            "r/index"
+        } else {
+            "r/data"
+        });
+        let files = self
+            .repository
+            .content()
+            .into_iter()
+            .filter(|(path, _)| path.starts_with(&folder) && path.is_file());
         // Their names differ from run to run.
-        let mut files: Vec<_> = files.map(|(path, (bytes, _))| (bytes.len(), path, bytes)).collect();
+        let mut files: Vec<_> = files
+            .map(|(path, (bytes, _))| (bytes.len(), path, bytes))
+            .collect();
         files.sort();
         let (length, path, mut bytes) = pick(&mut self.dice, &files);
         fs::remove_file(&path).unwrap();

@@ -20,14 +20,28 @@ impl House {
     /// Runs shell commands in its folder, with its file systems mounted.
     fn shell(&self, commands: &str) -> String {
         let mut shell = Command::new("unshare");
-        shell.args(["--map-root-user", "--mount", "bash", "-ec", &format!("{}{commands}", self.mounts)]);
-        shell.current_dir(self.repository.0.path()).env("top", self.repository.0.path());
-        shell.env("restic", checkout().join("tests/rig/restic/restic.sh")).env("RESTIC_PASSWORD", PASSWORD);
+        shell.args([
+            "--map-root-user",
+            "--mount",
+            "bash",
+            "-ec",
+            &format!("{}{commands}", self.mounts),
+        ]);
+        shell
+            .current_dir(self.repository.0.path())
+            .env("top", self.repository.0.path());
+        shell
+            .env("restic", checkout().join("tests/rig/restic/restic.sh"))
+            .env("RESTIC_PASSWORD", PASSWORD);
         shell
             .env("RESTIC_REPOSITORY", self.repository.path("r"))
             .env("RESTIC_CACHE_DIR", self.repository.path("cache"));
         let output = shell.output().unwrap();
-        assert!(output.status.success(), "{commands}\n{}", String::from_utf8_lossy(&output.stderr));
+        assert!(
+            output.status.success(),
+            "{commands}\n{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
         String::from_utf8(output.stdout).unwrap()
     }
 
@@ -35,17 +49,22 @@ impl House {
     fn list_claims(&self, folder: &Path) {
         let (mut claims, mut volumes) = (Vec::new(), Vec::new());
         for (number, claim) in self.claims.iter().enumerate() {
-            let metadata =
-                json!({"name": format!("c{number}"), "namespace": "home", "creationTimestamp": "2020-01-01T00:00:00Z"});
+            let metadata = json!({"name": format!("c{number}"), "namespace": "home", "creationTimestamp": "2020-01-01T00:00:00Z"});
             let on_odin = json!([{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["odin"]}]}]);
-            let spec =
-                json!({"hostPath": {"path": claim.path}, "nodeAffinity": {"required": {"nodeSelectorTerms": on_odin}}});
+            let spec = json!({"hostPath": {"path": claim.path}, "nodeAffinity": {"required": {"nodeSelectorTerms": on_odin}}});
             claims.push(json!({"metadata": metadata, "spec": {"volumeName": metadata["name"]}}));
             volumes.push(json!({"metadata": metadata, "spec": spec}));
         }
         fs::create_dir_all(folder.join("api/v1")).unwrap();
-        for (name, items) in [("persistentvolumeclaims", claims), ("persistentvolumes", volumes)] {
-            fs::write(folder.join("api/v1").join(name), json!({"items": items}).to_string()).unwrap();
+        for (name, items) in [
+            ("persistentvolumeclaims", claims),
+            ("persistentvolumes", volumes),
+        ] {
+            fs::write(
+                folder.join("api/v1").join(name),
+                json!({"items": items}).to_string(),
+            )
+            .unwrap();
         }
     }
 
@@ -61,14 +80,16 @@ impl House {
             "clusters": [{"name": "c", "cluster": {"server": api}}], "users": [{"name": "c", "user": {"token": "t"}}]});
         let keys = secret(
             "keys",
-            format!("AWS_ACCESS_KEY_ID={}\nAWS_SECRET_ACCESS_KEY={}\n", ADMINISTRATOR.0, ADMINISTRATOR.1),
+            format!(
+                "AWS_ACCESS_KEY_ID={}\nAWS_SECRET_ACCESS_KEY={}\n",
+                ADMINISTRATOR.0, ADMINISTRATOR.1
+            ),
         );
         let mut restic = json!({"repository": address, "password-file": secret("password", PASSWORD.to_owned())});
         if address.starts_with("s3:") {
             restic["credentials-file"] = json!(keys);
         }
-        let coverage =
-            json!({"host": "odin", "datasets": false, "kubeconfig": secret("kubeconfig", kubeconfig.to_string())});
+        let coverage = json!({"host": "odin", "datasets": false, "kubeconfig": secret("kubeconfig", kubeconfig.to_string())});
         let config = json!({"backup": {"coverage": coverage, "targets": {"r": {"restic": restic, "offsite": true}}}});
         secret("exporter.yaml", config.to_string());
         let someone = self.someone();
@@ -87,26 +108,40 @@ impl House {
              \"$restic\" {suite} -r {address} --no-cache --no-lock restore latest --target restored >&2 || true
              find restored -type f -print0"
         ));
-        files.split_terminator('\0').map(|file| bounded::read(&self.repository.path(file), 1 << 20).unwrap()).collect()
+        files
+            .split_terminator('\0')
+            .map(|file| bounded::read(&self.repository.path(file), 1 << 20).unwrap())
+            .collect()
     }
 }
 
 fn compare(seeds: Range<u64>, minio: Option<&Minio>) {
-    let (exporter, served) = (program("gjallarhorn-exporter").unwrap(), tempfile::tempdir().unwrap());
+    let (exporter, served) = (
+        program("gjallarhorn-exporter").unwrap(),
+        tempfile::tempdir().unwrap(),
+    );
     let api = Rclone::serve("http", served.path(), &["--dir-cache-time", "0"]).unwrap();
     let rest = Rclone::serve("restic", served.path(), &[]).unwrap();
     let templates = ["1", "2"].map(Repository::with_cheap_key);
     // Claims by their kind, whether they come back, and whether they are called covered.
     let mut counts = BTreeMap::<(&str, bool, bool), u32>::new();
     for seed in seeds {
-        let (suite, template) = (if seed % 2 == 0 { OLD } else { NEW }, &templates[usize::from(seed % 5 > 0)]);
+        let (suite, template) = (
+            if seed % 2 == 0 { OLD } else { NEW },
+            &templates[usize::from(seed % 5 > 0)],
+        );
         let mut house = House::new(Repository(tempfile::tempdir().unwrap()), seed);
-        let (job, folder) = (house.job(suite), house.repository.path("r").display().to_string());
+        let (job, folder) = (
+            house.job(suite),
+            house.repository.path("r").display().to_string(),
+        );
         house.shell(&format!("cp -a {} r\n{job}", template.path("r").display()));
         let damage = house.damage();
         let address = match (seed % 3, minio) {
             (0, Some(minio)) => {
-                minio.shell(&format!("mc mirror --quiet {folder} minio/backups/{seed}")).unwrap();
+                minio
+                    .shell(&format!("mc mirror --quiet {folder} minio/backups/{seed}"))
+                    .unwrap();
                 format!("s3:{}/backups/{seed}", minio.url())
             }
             (1, _) => {
@@ -118,21 +153,45 @@ fn compare(seeds: Range<u64>, minio: Option<&Minio>) {
         house.list_claims(served.path());
         let page = house.page(&exporter, &api.url, &address);
         // Restic asks for a damaged file again and again for minutes, except 0.18 in a folder.
-        let restored = if damage.is_some() { house.restore(NEW, "r") } else { house.restore(suite, &address) };
-        assert!(damage.is_some() || page.contains("backup_damaged{target=\"r\"} 0"), "seed {seed}: {job}\n{page}");
+        let restored = if damage.is_some() {
+            house.restore(NEW, "r")
+        } else {
+            house.restore(suite, &address)
+        };
+        assert!(
+            damage.is_some() || page.contains("backup_damaged{target=\"r\"} 0"),
+            "seed {seed}: {job}\n{page}"
+        );
         for (number, claim) in house.claims.iter().enumerate() {
             let series = format!("backup_data_state{{type=\"claim\",data=\"home/c{number}\",");
-            let state = page.lines().find_map(|line| line.strip_prefix(&series)).unwrap();
-            let (is_back, is_covered) =
-                (claim.files.iter().all(|file| restored.contains(file)), state.contains("\"covered\""));
+            let state = page
+                .lines()
+                .find_map(|line| line.strip_prefix(&series))
+                .unwrap();
+            let (is_back, is_covered) = (
+                claim.files.iter().all(|file| restored.contains(file)),
+                state.contains("\"covered\""),
+            );
             if is_back != is_covered {
-                println!("seed {seed}, claim {number} ({}, {damage:?}, {address}): {state}\n{job}", claim.kind);
+                println!(
+                    "seed {seed}, claim {number} ({}, {damage:?}, {address}): {state}\n{job}",
+                    claim.kind
+                );
             }
-            *counts.entry((damage.unwrap_or(claim.kind), is_back, is_covered)).or_default() += 1;
+            *counts
+                .entry((damage.unwrap_or(claim.kind), is_back, is_covered))
+                .or_default() += 1;
         }
     }
-    let count = |wanted| counts.iter().filter(|(key, _)| (key.1, key.2) == wanted).map(|(_, count)| count).sum::<u32>();
-    let [found, missed, wrong, lost] = [(true, true), (true, false), (false, true), (false, false)].map(count);
+    let count = |wanted| {
+        counts
+            .iter()
+            .filter(|(key, _)| (key.1, key.2) == wanted)
+            .map(|(_, count)| count)
+            .sum::<u32>()
+    };
+    let [found, missed, wrong, lost] =
+        [(true, true), (true, false), (false, true), (false, false)].map(count);
     println!(
         "{counts:?}\ncovered: {found} of {} that come back, {wrong} of {} that do not",
         found + missed,

@@ -1,4 +1,5 @@
-//! The drop-in of the unit, with the rights that the roles need on this host. The unit has what every host needs.
+//! The drop-in of the unit, with the rights that the roles need on this host. The unit has what
+//! every host needs.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,7 +19,10 @@ const HEAD: &str = "\
 
 /// What the service needs on the host below `root`.
 pub(super) fn needed(root: &Path, settings: &Settings) -> BTreeSet<Right> {
-    ROLES.iter().flat_map(|kind| (kind.rights)(settings, root)).collect()
+    ROLES
+        .iter()
+        .flat_map(|kind| (kind.rights)(settings, root))
+        .collect()
 }
 
 /// The drop-in that gives the service exactly these rights.
@@ -28,7 +32,9 @@ pub(super) fn file(root: &Path, rights: &BTreeSet<Right>) -> anyhow::Result<File
 
 /// The drop-in with these rights; `None` if there are none.
 fn text(rights: &BTreeSet<Right>) -> Option<String> {
-    let lines = rights.iter().map(|right| format!("# {}\n{}\n", right.why, right.setting));
+    let lines = rights
+        .iter()
+        .map(|right| format!("# {}\n{}\n", right.why, right.setting));
     (!rights.is_empty()).then(|| std::iter::once(HEAD.to_owned()).chain(lines).collect())
 }
 
@@ -47,19 +53,28 @@ mod tests {
             fs::write(path, "root:x:0:\nmicrok8s:x:998:anna\n").unwrap();
         }
         let config = gjallarhorn_service::config::parse("config", config).unwrap();
-        needed(host.path(), &config).into_iter().map(|right| right.setting).collect()
+        needed(host.path(), &config)
+            .into_iter()
+            .map(|right| right.setting)
+            .collect()
     }
 
     #[test]
     fn a_host_without_anything_special_needs_no_drop_in() {
-        assert_eq!(settings(&["etc/group", "dev/zfs", "dev/vcio", "dev/vcio_gencmd"], ""), [""; 0]);
+        assert_eq!(
+            settings(&["etc/group", "dev/zfs", "dev/vcio", "dev/vcio_gencmd"], ""),
+            [""; 0]
+        );
         assert_eq!(text(&BTreeSet::new()), None);
     }
 
     #[test]
     fn microk8s_and_an_old_pi_need_a_group_and_a_device() {
         let files = ["etc/group", "var/snap/microk8s/common/x", "dev/vcio"];
-        assert_eq!(settings(&files, ""), ["DeviceAllow=/dev/vcio r", "SupplementaryGroups=microk8s"]);
+        assert_eq!(
+            settings(&files, ""),
+            ["DeviceAllow=/dev/vcio r", "SupplementaryGroups=microk8s"]
+        );
         // A unit with a group that does not exist would not start.
         assert_eq!(settings(&files[1..2], ""), [""; 0]);
     }
@@ -67,10 +82,14 @@ mod tests {
     #[test]
     fn the_strict_snap_has_a_group_of_its_own() {
         let host = tempfile::tempdir().unwrap();
-        ["etc", "var/snap/microk8s"].iter().for_each(|folder| fs::create_dir_all(host.path().join(folder)).unwrap());
+        ["etc", "var/snap/microk8s"]
+            .iter()
+            .for_each(|folder| fs::create_dir_all(host.path().join(folder)).unwrap());
         fs::write(host.path().join("etc/group"), "snap_microk8s:x:584789:\n").unwrap();
-        let settings: Vec<_> =
-            needed(host.path(), &Settings::default()).into_iter().map(|right| right.setting).collect();
+        let settings: Vec<_> = needed(host.path(), &Settings::default())
+            .into_iter()
+            .map(|right| right.setting)
+            .collect();
         assert_eq!(settings, ["SupplementaryGroups=snap_microk8s"]);
     }
 
@@ -81,12 +100,18 @@ mod tests {
         let files = ["client.crt", "client.key", "server-ca.crt"];
         let loaded = files.map(|file| format!("LoadCredential=k3s-{file}:/{tls}/{file}"));
         let defaults = files.map(|file| format!("SetCredential=k3s-{file}:none"));
-        assert_eq!(settings(&["var/lib/rancher/k3s/server/db/etcd/member/wal"], ""), [loaded, defaults].concat());
+        assert_eq!(
+            settings(&["var/lib/rancher/k3s/server/db/etcd/member/wal"], ""),
+            [loaded, defaults].concat()
+        );
     }
 
     #[test]
     fn a_backup_in_a_home_needs_the_home() {
         let config = "backup: {targets: {photos: {restic: {repository: /root/restic}}}}";
-        assert_eq!(settings(&["etc/group", "root/restic/config"], config), ["ProtectHome=read-only"]);
+        assert_eq!(
+            settings(&["etc/group", "root/restic/config"], config),
+            ["ProtectHome=read-only"]
+        );
     }
 }

@@ -1,6 +1,8 @@
-//! `setup`: asks each role what it needs on this host, shows all changes, makes them, and restarts the service.
+//! `setup`: asks each role what it needs on this host, shows all changes, makes them, and restarts
+//! the service.
 //!
-//! - [`allow`]: who may ask. [`drop_in`]: the rights of the service. [`service`]: restarts it, and says what it reads.
+//! - [`allow`]: who may ask. [`drop_in`]: the rights of the service. [`service`]: restarts it, and
+//!   says what it reads.
 //! - The part of a role is in its crate, behind [`gjallarhorn_service::exporter::Exporter`].
 
 mod allow;
@@ -28,7 +30,11 @@ use crate::registry::{ROLES, Settings};
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 
-pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyhow::Result<ExitCode> {
+pub(super) fn run(
+    options: &Options,
+    paths: &Paths,
+    flags: &SetupFlags,
+) -> anyhow::Result<ExitCode> {
     check_host(paths, flags)?;
     let settings = assembly::settings(options)?;
     let seen = SeenRoles::load(&paths.state).unwrap_or_else(|_| SeenRoles::none(&paths.state));
@@ -42,8 +48,14 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
         input: &mut io::stdin().lock(),
         output: &mut io::stdout(),
     };
-    let file = options.config_file().unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
-    let mut files = if flags.undo { undo(&file, setup)? } else { changes(&file, settings, &candidates, flags, setup)? };
+    let file = options
+        .config_file()
+        .unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
+    let mut files = if flags.undo {
+        undo(&file, setup)?
+    } else {
+        changes(&file, settings, &candidates, flags, setup)?
+    };
     let steps = steps_of_roles(&mut files, setup)?;
     let files = plan::needed(files);
     let is_done = files.is_empty() && steps.is_empty();
@@ -51,7 +63,11 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
         setup.print(&show::changes(&files, true))?;
     }
     if flags.dry_run {
-        setup.print(&if is_done { "\nNothing has to be changed.\n".into() } else { commands(&steps) })?;
+        setup.print(&if is_done {
+            "\nNothing has to be changed.\n".into()
+        } else {
+            commands(&steps)
+        })?;
         return Ok(ExitCode::SUCCESS);
     }
     let ask = || Ok(setup.confirm("Do this, and restart the service?", true)?);
@@ -59,7 +75,10 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
         return Ok(ExitCode::SUCCESS);
     }
     apply::write_all(&files)?;
-    steps.iter().chain([&Step::DeleteEmptyFolder(paths.root.join(drop_in::FOLDER))]).try_for_each(Step::apply)?;
+    steps
+        .iter()
+        .chain([&Step::DeleteEmptyFolder(paths.root.join(drop_in::FOLDER))])
+        .try_for_each(Step::apply)?;
     if is_done && service::is_serving(options) {
         setup.print("\nNothing had to be changed. The service is running.\n")?;
     } else {
@@ -79,7 +98,9 @@ fn check_host(paths: &Paths, flags: &SetupFlags) -> anyhow::Result<()> {
         return Ok(());
     }
     if paths.root != Path::new("/") {
-        bail!("`setup` changes the host on which it runs. With --root it can only print: add --dry-run");
+        bail!(
+            "`setup` changes the host on which it runs. With --root it can only print: add --dry-run"
+        );
     }
     if !Path::new("/run/systemd/system").is_dir() {
         bail!(
@@ -88,12 +109,15 @@ fn check_host(paths: &Paths, flags: &SetupFlags) -> anyhow::Result<()> {
         );
     }
     if !geteuid().is_root() {
-        bail!("`setup` writes to /etc and restarts the service. Run: sudo gjallarhorn-exporter setup");
+        bail!(
+            "`setup` writes to /etc and restarts the service. Run: sudo gjallarhorn-exporter setup"
+        );
     }
     service::check_unit()
 }
 
-/// Says what this host has, lets each role add to the configuration, and returns the changes of that and of the drop-in.
+/// Says what this host has, lets each role add to the configuration, and returns the changes of
+/// that and of the drop-in.
 fn changes(
     path: &Path,
     mut settings: Settings,
@@ -108,7 +132,9 @@ fn changes(
     }
     let mut text = current(path)?;
     for kind in ROLES {
-        if let Some(edit) = (kind.configure)(&settings, path, text.as_deref().unwrap_or_default(), setup)? {
+        if let Some(edit) =
+            (kind.configure)(&settings, path, text.as_deref().unwrap_or_default(), setup)?
+        {
             (settings, text) = (parse("the new configuration", &edit.text)?, Some(edit.text));
         }
     }
@@ -119,7 +145,10 @@ fn changes(
         let new = allow::written(text.as_deref().unwrap_or_default(), &allowed)?;
         (settings, text) = (parse("the new configuration", &new)?, Some(new));
     }
-    Ok(vec![file(path, text)?, drop_in::file(setup.root, &drop_in::needed(setup.root, &settings))?])
+    Ok(vec![
+        file(path, text)?,
+        drop_in::file(setup.root, &drop_in::needed(setup.root, &settings))?,
+    ])
 }
 
 /// Removes what `setup` added to the configuration, and the drop-in.
@@ -128,8 +157,12 @@ fn undo(path: &Path, setup: &mut Setup<'_>) -> anyhow::Result<Vec<File<()>>> {
     if let Some((rest, _)) = valid_without_additions(config.text()) {
         config.new = config.new.and(Some(rest));
     } else {
-        let advice = "The backups in it that `setup` added cannot be removed without harm to the rest";
-        setup.print(&format!("{advice}: please delete them by hand in {}.\n", path.display()))?;
+        let advice =
+            "The backups in it that `setup` added cannot be removed without harm to the rest";
+        setup.print(&format!(
+            "{advice}: please delete them by hand in {}.\n",
+            path.display()
+        ))?;
     }
     Ok(vec![config, drop_in::file(setup.root, &BTreeSet::new())?])
 }
@@ -152,15 +185,23 @@ fn file(path: &Path, new: Option<String>) -> anyhow::Result<File<()>> {
     Ok(File::new(path, Kind::Own, (), "", new)?.with_rights(Access::Public))
 }
 
-/// The configuration without what `setup` added, and the lines that are removed. `None` if the rest would be invalid.
+/// The configuration without what `setup` added, and the lines that are removed. `None` if the rest
+/// would be invalid.
 fn valid_without_additions(text: &str) -> Option<(String, String)> {
     without_additions(text).filter(|(rest, _)| parse::<Settings>("", rest).is_ok())
 }
 
 /// `--dry-run`: the commands that would follow. The files were printed before.
 fn commands(steps: &[Step]) -> String {
-    let own: String = steps.iter().filter_map(Step::command).map(|command| format!("    {command}\n")).collect();
-    format!("Then:\n\n{own}    systemctl daemon-reload\n    systemctl restart {}\n", service::UNIT)
+    let own: String = steps
+        .iter()
+        .filter_map(Step::command)
+        .map(|command| format!("    {command}\n"))
+        .collect();
+    format!(
+        "Then:\n\n{own}    systemctl daemon-reload\n    systemctl restart {}\n",
+        service::UNIT
+    )
 }
 
 #[cfg(test)]
@@ -172,9 +213,15 @@ mod tests {
     #[test]
     fn what_would_break_the_rest_is_not_removed() {
         let edited = appended("", "backup:\n  targets:\n    photos: {runs: {}}\n");
-        assert_eq!(valid_without_additions(&edited), Some((String::new(), edited.clone())));
+        assert_eq!(
+            valid_without_additions(&edited),
+            Some((String::new(), edited.clone()))
+        );
         let used = format!("{edited}    dumps: {{runs: {{}}}}\n");
-        assert_eq!(parse::<Settings>("", &used).unwrap().backup.targets.len(), 2);
+        assert_eq!(
+            parse::<Settings>("", &used).unwrap().backup.targets.len(),
+            2
+        );
         assert_eq!(valid_without_additions(&used), None);
     }
 }

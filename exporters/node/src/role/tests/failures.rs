@@ -1,4 +1,5 @@
-//! Sources that are absent, denied, malformed, too large or too old: there is no sample, and the state of the source says why.
+//! Sources that are absent, denied, malformed, too large or too old: there is no sample, and the
+//! state of the source says why.
 
 use std::fs::{Permissions, set_permissions};
 use std::os::unix::fs::PermissionsExt as _;
@@ -37,7 +38,12 @@ fn copy_tree(from: &Path, to: &Path) {
 
 /// Files with their source and item, and the checks that have no sample without them.
 const FILES: &[(&str, &str, &str, &[&str])] = &[
-    ("proc/sys/kernel/hostname", KERNEL, "hostname", &["hostname_file"]),
+    (
+        "proc/sys/kernel/hostname",
+        KERNEL,
+        "hostname",
+        &["hostname_file"],
+    ),
     ("proc/self/auxv", KERNEL, "auxv", &["page_size_expected"]),
     ("etc/hostname", NAMES, "etc_hostname", &["hostname_file"]),
     ("etc/machine-id", NAMES, "machine_id", &[]),
@@ -52,8 +58,15 @@ fn a_file_that_is_too_large_has_no_sample() {
         let (_copy, stage) = broken("microk8s-clean", path, Some(&long));
         assert_eq!(stage.state_of(source, item), Some("oversized"), "{path}");
         let page = stage.page(at(1));
-        assert!(checks.iter().all(|one| check(&page, one).is_none()), "{path}: {page}");
-        assert_eq!(check(&page, "swap_off"), Some("1"), "{path} does not affect others");
+        assert!(
+            checks.iter().all(|one| check(&page, one).is_none()),
+            "{path}: {page}"
+        );
+        assert_eq!(
+            check(&page, "swap_off"),
+            Some("1"),
+            "{path} does not affect others"
+        );
     }
 }
 
@@ -63,10 +76,17 @@ fn a_missing_file_has_no_sample() {
         let (_copy, stage) = broken("microk8s-clean", path, None);
         assert_eq!(stage.state_of(source, item), Some("absent"), "{path}");
         let page = stage.page(at(1));
-        assert!(checks.iter().all(|one| check(&page, one).is_none()), "{path}: {page}");
+        assert!(
+            checks.iter().all(|one| check(&page, one).is_none()),
+            "{path}: {page}"
+        );
     }
     let (_copy, stage) = broken("microk8s-clean", "etc/fstab", None);
-    assert_eq!(check(&stage.page(at(1)), "swap_stays_off"), Some("1"), "without fstab there is no swap in it");
+    assert_eq!(
+        check(&stage.page(at(1)), "swap_stays_off"),
+        Some("1"),
+        "without fstab there is no swap in it"
+    );
 }
 
 /// Runs `work` in this thread without the permissions of root.
@@ -85,7 +105,10 @@ pub(super) fn chmod(root: &Path, path: &str, mode: u32) {
 #[test]
 fn a_file_without_read_permission_has_no_sample() {
     let kubelet = "var/snap/microk8s/7589/args";
-    let more = [(kubelet, NAMES, "node", &["hostname_node"][..]), ("proc/swaps", SWAPS, "", &["swap_off"])];
+    let more = [
+        (kubelet, NAMES, "node", &["hostname_node"][..]),
+        ("proc/swaps", SWAPS, "", &["swap_off"]),
+    ];
     for (path, source, item, checks) in FILES.iter().copied().chain(more) {
         let (copy, stage) = broken("microk8s-clean", "proc/cmdline", Some("quiet\n"));
         chmod(copy.path(), "", 0o755);
@@ -98,7 +121,10 @@ fn a_file_without_read_permission_has_no_sample() {
         if !item.is_empty() {
             assert_eq!(stage.state_of(source, item), Some("denied"), "{path}");
         }
-        assert!(checks.iter().all(|one| check(&page, one).is_none()), "{path}: {page}");
+        assert!(
+            checks.iter().all(|one| check(&page, one).is_none()),
+            "{path}: {page}"
+        );
     }
 }
 
@@ -113,8 +139,11 @@ fn a_malformed_file_has_no_sample() {
         let (_copy, stage) = broken("microk8s-clean", path, Some("#\u{1F984}\n"));
         assert_eq!(stage.state_of(source, item), Some("malformed"), "{path}");
     }
-    let (_copy, stage) =
-        broken("microk8s-clean", "var/snap/microk8s/7589/args/kubelet", Some("--hostname-override=$X\n"));
+    let (_copy, stage) = broken(
+        "microk8s-clean",
+        "var/snap/microk8s/7589/args/kubelet",
+        Some("--hostname-override=$X\n"),
+    );
     assert_eq!(stage.state_of(NAMES, "node"), Some("malformed"));
     assert_eq!(check(&stage.page(at(1)), "hostname_node"), None);
 }
@@ -125,7 +154,12 @@ fn an_unreadable_list_of_swap_devices_gives_no_samples_about_swap() {
         let (_copy, stage) = broken("pios-trixie", "proc/swaps", content);
         stage.page(at(1))
     };
-    for page in [page(None), page(Some("")), page(Some("garbage")), page(Some(&"x".repeat(300_000)))] {
+    for page in [
+        page(None),
+        page(Some("")),
+        page(Some("garbage")),
+        page(Some(&"x".repeat(300_000))),
+    ] {
         assert_eq!(check(&page, "swap_off"), None, "{page}");
         assert!(!page.contains("node_conformity_swap_size_bytes{"), "{page}");
         assert_eq!(check(&page, "swap_stays_off"), Some("0"), "{page}");
@@ -138,14 +172,23 @@ fn old_samples_are_dropped() {
     stage.rounds(at(0));
     assert!(stage.page(at(299)).contains("node_conformity_info{"));
     let page = stage.page(at(300));
-    assert_eq!(check(&page, "swap_off"), Some("0"), "the list of swap was read just now");
-    assert_eq!((check(&page, "swap_stays_off"), check(&page, "kernel_64bit")), (None, None));
+    assert_eq!(
+        check(&page, "swap_off"),
+        Some("0"),
+        "the list of swap was read just now"
+    );
+    assert_eq!(
+        (check(&page, "swap_stays_off"), check(&page, "kernel_64bit")),
+        (None, None)
+    );
     assert!(!page.contains("node_conformity_info{"), "{page}");
 }
 
 #[test]
 fn samples_are_kept_for_three_intervals() {
-    let seldom = gjallarhorn_service::config::parse::<Config>("node", "interval: 10m\nstale-after: 5m").unwrap();
+    let seldom =
+        gjallarhorn_service::config::parse::<Config>("node", "interval: 10m\nstale-after: 5m")
+            .unwrap();
     let stage = on(&recorded("pios-trixie"), &seldom);
     stage.rounds(at(0));
     assert!(stage.page(at(1799)).contains("node_conformity_info{"));
@@ -154,39 +197,83 @@ fn samples_are_kept_for_three_intervals() {
 
 #[test]
 fn values_of_the_host_are_unknown_in_a_container() {
-    let machine = Machine::with(&[("proc/swaps", "Filename\n"), ("proc/sys/kernel/hostname", "pod-x\n")]);
+    let machine = Machine::with(&[
+        ("proc/swaps", "Filename\n"),
+        ("proc/sys/kernel/hostname", "pod-x\n"),
+    ]);
     machine.put("proc/self/ns/uts", "-> uts:[4026532999]");
     machine.put("sys/fs/cgroup/cgroup.controllers", "cpu memory\n");
     std::fs::remove_dir_all(machine.path().join("etc")).unwrap();
-    let stage = on(machine.path(), &Config { node_name: Some("pi-3".into()), ..Config::default() });
+    let stage = on(
+        machine.path(),
+        &Config {
+            node_name: Some("pi-3".into()),
+            ..Config::default()
+        },
+    );
     stage.rounds(at(0));
     let page = stage.page(at(1));
     assert_eq!(check(&page, "swap_off"), Some("1"), "swap has no namespace");
-    for absent in ["swap_stays_off", "hostname_file", "hostname_node", "hostname_valid"] {
+    for absent in [
+        "swap_stays_off",
+        "hostname_file",
+        "hostname_node",
+        "hostname_valid",
+    ] {
         assert_eq!(check(&page, absent), None, "{page}");
     }
     assert_eq!(stage.state_of(KERNEL, "hostname"), Some("unsupported"));
     assert_eq!(stage.state_of(NAMES, "etc_hostname"), Some("absent"));
-    assert_eq!(stage.round(RESTORERS, at(1)).unwrap_err().kind, FailureKind::Absent);
-    assert_eq!(stage.state_of(RESTORERS, "fstab"), None, "the source as a whole has failed");
-    assert!(stage.role.explain(at(1)).contains("mount the host's"), "{}", stage.role.explain(at(1)));
+    assert_eq!(
+        stage.round(RESTORERS, at(1)).unwrap_err().kind,
+        FailureKind::Absent
+    );
+    assert_eq!(
+        stage.state_of(RESTORERS, "fstab"),
+        None,
+        "the source as a whole has failed"
+    );
+    assert!(
+        stage.role.explain(at(1)).contains("mount the host's"),
+        "{}",
+        stage.role.explain(at(1))
+    );
 }
 
 #[test]
 fn the_hostname_of_the_first_namespace_is_that_of_the_host() {
-    let machine = Machine::with(&[("proc/swaps", "Filename\n"), ("proc/sys/kernel/hostname", "pi-3\n")]);
+    let machine = Machine::with(&[
+        ("proc/swaps", "Filename\n"),
+        ("proc/sys/kernel/hostname", "pi-3\n"),
+    ]);
     machine.put("proc/self/ns/uts", "-> uts:[4026531838]");
-    let stage = on(machine.path(), &Config { node_name: Some("pi-3".into()), ..Config::default() });
+    let stage = on(
+        machine.path(),
+        &Config {
+            node_name: Some("pi-3".into()),
+            ..Config::default()
+        },
+    );
     stage.rounds(at(0));
     assert_eq!(check(&stage.page(at(1)), "hostname_node"), Some("1"));
 }
 
 #[test]
 fn the_memory_controller_is_found_in_both_cgroup_versions() {
-    let table = |enabled| format!("#subsys_name\thierarchy\tnum_cgroups\tenabled\nmemory\t0\t1\t{enabled}\n");
+    let table = |enabled| {
+        format!("#subsys_name\thierarchy\tnum_cgroups\tenabled\nmemory\t0\t1\t{enabled}\n")
+    };
     for (path, content, outcome) in [
-        ("sys/fs/cgroup/cgroup.controllers", "cpu io pids\n".to_owned(), Some("0")),
-        ("sys/fs/cgroup/cgroup.controllers", "cpu memory\n".to_owned(), Some("1")),
+        (
+            "sys/fs/cgroup/cgroup.controllers",
+            "cpu io pids\n".to_owned(),
+            Some("0"),
+        ),
+        (
+            "sys/fs/cgroup/cgroup.controllers",
+            "cpu memory\n".to_owned(),
+            Some("1"),
+        ),
         ("proc/cgroups", table(0), Some("0")),
         ("proc/cgroups", table(1), Some("1")),
         ("proc/else", String::new(), None),
@@ -194,7 +281,11 @@ fn the_memory_controller_is_found_in_both_cgroup_versions() {
         let machine = Machine::with(&[(path, &content)]);
         let stage = on(machine.path(), &Config::default());
         stage.rounds(at(0));
-        assert_eq!(check(&stage.page(at(1)), "cgroup_memory"), outcome, "{path} {content}");
+        assert_eq!(
+            check(&stage.page(at(1)), "cgroup_memory"),
+            outcome,
+            "{path} {content}"
+        );
     }
 }
 
@@ -202,7 +293,11 @@ fn the_memory_controller_is_found_in_both_cgroup_versions() {
 fn an_item_is_only_reported_while_it_fails() {
     let (copy, stage) = broken("microk8s-clean", "etc/machine-id", Some("uninitialized\n"));
     assert_eq!(stage.state_of(NAMES, "machine_id"), Some("malformed"));
-    assert_eq!(stage.round(NAMES, at(1)).unwrap_err().kind, FailureKind::Malformed, "one part has failed");
+    assert_eq!(
+        stage.round(NAMES, at(1)).unwrap_err().kind,
+        FailureKind::Malformed,
+        "one part has failed"
+    );
     copy.put("etc/machine-id", "0123456789abcdef0123456789abcdef\n");
     stage.round(NAMES, at(2)).unwrap();
     assert_eq!(stage.state_of(NAMES, "machine_id"), None);

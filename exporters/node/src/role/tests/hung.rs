@@ -26,18 +26,36 @@ async fn page_that(roles: &Roles, satisfies: impl Fn(&str) -> bool) -> String {
 
 #[tokio::test]
 async fn a_disk_that_hangs_only_affects_the_checks_of_its_files() {
-    let machine = Machine::with(&[("proc/swaps", "Filename\n"), ("proc/sys/kernel/hostname", "odin\n")]);
+    let machine = Machine::with(&[
+        ("proc/swaps", "Filename\n"),
+        ("proc/sys/kernel/hostname", "odin\n"),
+    ]);
     machine.put("var/lib/kubelet/cpu_manager_state", "{}");
     let fstab = machine.path().join("etc/fstab");
     mkfifo(&fstab, Mode::S_IRWXU).unwrap();
     let health = Health::new("test");
-    let role = Arc::new(Node::new(&Config::default(), machine.path(), &health, &|_| None));
+    let role = Arc::new(Node::new(
+        &Config::default(),
+        machine.path(),
+        &health,
+        &|_| None,
+    ));
     let roles = Roles::start(vec![role], &health).unwrap();
-    let page =
-        page_that(&roles, |page| ["hostname_valid", "swap_off"].iter().all(|one| check(page, one).is_some())).await;
+    let page = page_that(&roles, |page| {
+        ["hostname_valid", "swap_off"]
+            .iter()
+            .all(|one| check(page, one).is_some())
+    })
+    .await;
     assert_eq!(check(&page, "swap_off"), Some("1"));
-    assert_eq!(check(&page, "swap_stays_off"), None, "it is unknown while the file hangs");
+    assert_eq!(
+        check(&page, "swap_stays_off"),
+        None,
+        "it is unknown while the file hangs"
+    );
     // The disk answers again: a writer opens the FIFO and closes it.
-    tokio::task::spawn_blocking(move || OpenOptions::new().write(true).open(fstab).unwrap()).await.unwrap();
+    tokio::task::spawn_blocking(move || OpenOptions::new().write(true).open(fstab).unwrap())
+        .await
+        .unwrap();
     page_that(&roles, |page| check(page, "swap_stays_off") == Some("1")).await;
 }

@@ -23,12 +23,16 @@ pub(crate) fn on(root: &Path, config: &Config) -> Stage<Node> {
 
 /// Some moment.
 pub(crate) fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_790_100_000 + seconds), Duration::from_secs(10_000 + seconds))
+    Timestamp::at(
+        Duration::from_secs(1_790_100_000 + seconds),
+        Duration::from_secs(10_000 + seconds),
+    )
 }
 
 /// The value of one series on a page.
 fn value<'p>(page: &'p str, series: &str) -> Option<&'p str> {
-    page.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' '))
+    page.lines()
+        .find_map(|line| line.strip_prefix(series)?.strip_prefix(' '))
 }
 
 /// The outcome of one check on a page.

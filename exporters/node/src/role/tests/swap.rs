@@ -10,7 +10,10 @@ const ACTIVATIONS: &str = "node_conformity_swap_activations_total";
 fn machine() -> Machine {
     Machine::with(&[
         ("proc/swaps", OFF),
-        ("usr/lib/systemd/system-generators/rpi-swap-generator", "program"),
+        (
+            "usr/lib/systemd/system-generators/rpi-swap-generator",
+            "program",
+        ),
         ("etc/rpi/swap.conf", "[Main]\nMechanism=none\n"),
         ("var/lib/kubelet/cpu_manager_state", "{}"),
     ])
@@ -59,7 +62,8 @@ fn another_device_starts_a_search_for_its_cause() {
     assert!(stage.is_nudged(RESTORERS), "no round was requested");
     stage.round(RESTORERS, at(1)).unwrap();
     let page = stage.page(at(2));
-    let device = "node_conformity_swap_device_info{device=\"/dev/zram0\",kind=\"zram\",by=\"rpi_swap\"}";
+    let device =
+        "node_conformity_swap_device_info{device=\"/dev/zram0\",kind=\"zram\",by=\"rpi_swap\"}";
     assert_eq!(value(&page, device), Some("1"));
     let cause = "node_conformity_swap_at_boot{by=\"rpi_swap\",device=\"/dev/zram0\",file=\"/etc/rpi/swap.conf\"}";
     assert_eq!(value(&page, cause), Some("1"));
@@ -85,13 +89,27 @@ fn swap_is_not_checked_without_kubernetes() {
         let stage = on(&recorded(machine), &Config::default());
         stage.rounds(at(0));
         let page = stage.page(at(1));
-        assert_eq!((check(&page, "swap_off"), check(&page, "swap_stays_off")), (None, None), "{machine}");
-        assert!(page.contains("node_conformity_swap_size_bytes{"), "it is still shown: {page}");
+        assert_eq!(
+            (check(&page, "swap_off"), check(&page, "swap_stays_off")),
+            (None, None),
+            "{machine}"
+        );
+        assert!(
+            page.contains("node_conformity_swap_size_bytes{"),
+            "it is still shown: {page}"
+        );
 
-        let named = Config { node_name: Some("pi-3".into()), ..Config::default() };
+        let named = Config {
+            node_name: Some("pi-3".into()),
+            ..Config::default()
+        };
         let stage = on(&recorded(machine), &named);
         stage.rounds(at(0));
-        assert_eq!(check(&stage.page(at(1)), "swap_off"), Some("0"), "{machine} is a node");
+        assert_eq!(
+            check(&stage.page(at(1)), "swap_off"),
+            Some("0"),
+            "{machine} is a node"
+        );
     }
 }
 
@@ -112,6 +130,14 @@ fn a_host_is_a_node_even_if_the_kubelet_arguments_cannot_be_read() {
 fn the_interval_is_long_if_the_kernel_reports_changes() {
     let config = Config::default();
     let pace = |root: &Path| on(root, &config).interval(SWAP_WATCH).unwrap();
-    assert_eq!(pace(Path::new("/")), config.interval.get(), "the kernel reports changes");
-    assert_eq!(pace(machine().path()), config.swap_interval.get(), "a recording does not");
+    assert_eq!(
+        pace(Path::new("/")),
+        config.interval.get(),
+        "the kernel reports changes"
+    );
+    assert_eq!(
+        pace(machine().path()),
+        config.swap_interval.get(),
+        "a recording does not"
+    );
 }

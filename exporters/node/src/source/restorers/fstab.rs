@@ -23,13 +23,18 @@ pub(super) fn find(context: &Context<'_>) -> Result<Vec<Cause>, Failure> {
         let path = fstab::device(&entry.what);
         if context.can_start(&path)? {
             let file = format!("/{PATH}:{}", entry.line);
-            causes.push(Cause { by: Restorer::Fstab, activates: activates(context.root, path), file });
+            causes.push(Cause {
+                by: Restorer::Fstab,
+                activates: activates(context.root, path),
+                file,
+            });
         }
     }
     Ok(causes)
 }
 
-/// The target of a link of udev; an unknown partition if the links are not available, as in a container.
+/// The target of a link of udev; an unknown partition if the links are not available, as in a
+/// container.
 pub(super) fn activates(root: &Root, path: String) -> Activates {
     if !path.starts_with(LINKS) {
         return Activates::Device(path);

@@ -1,7 +1,8 @@
-//! Partitions of the type swap, which `systemd-gpt-auto-generator` turns on even if they are not in fstab.
+//! Partitions of the type swap, which `systemd-gpt-auto-generator` turns on even if they are not in
+//! fstab.
 //!
-//! Only root can read the partition table. So this reads the units that the generator created at the last boot. They are the same at
-//! the next boot, unless the partitions are changed.
+//! Only root can read the partition table. So this reads the units that the generator created at
+//! the last boot. They are the same at the next boot, unless the partitions are changed.
 
 use gjallarhorn_host::root::Entry;
 use gjallarhorn_service::{Failure, FailureKind};
@@ -26,12 +27,25 @@ pub(super) fn find(context: &Context<'_>) -> Result<Vec<Cause>, Failure> {
         return Err(Failure::new(FailureKind::Absent, "list", format!("/{MADE}")).because(why));
     }
     let mut causes = Vec::new();
-    for name in context.root.list(MADE)?.into_iter().filter(|name| name.ends_with(".swap")) {
+    for name in context
+        .root
+        .list(MADE)?
+        .into_iter()
+        .filter(|name| name.ends_with(".swap"))
+    {
         let file = format!("{MADE}/{name}");
-        let Some(path) = unit::to_path(&name) else { continue };
-        if context.root.text(&file, SETTINGS_LIMIT)?.starts_with(MARK) && context.can_start(&path)? {
+        let Some(path) = unit::to_path(&name) else {
+            continue;
+        };
+        if context.root.text(&file, SETTINGS_LIMIT)?.starts_with(MARK)
+            && context.can_start(&path)?
+        {
             let activates: Activates = fstab::activates(context.root, path);
-            causes.push(Cause { by: Restorer::GptAuto, activates, file: format!("/{file}") });
+            causes.push(Cause {
+                by: Restorer::GptAuto,
+                activates,
+                file: format!("/{file}"),
+            });
         }
     }
     Ok(causes)

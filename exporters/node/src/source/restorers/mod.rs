@@ -1,8 +1,9 @@
-//! Finds everything that turns swap on at boot. Each kind is checked separately, so that a failure does not affect the others.
+//! Finds everything that turns swap on at boot. Each kind is checked separately, so that a failure
+//! does not affect the others.
 //!
-//! A new kind is a value of [`Restorer`] and a line in [`FINDERS`]; for the service of a package, a line in [`services`] is
-//! enough. The current settings are read, because they apply at the *next* boot, and not the units that generators made in
-//! `/run` at the last one.
+//! A new kind is a value of [`Restorer`] and a line in [`FINDERS`]; for the service of a package, a
+//! line in [`services`] is enough. The current settings are read, because they apply at the *next*
+//! boot, and not the units that generators made in `/run` at the last one.
 
 mod dphys;
 mod fstab;
@@ -35,7 +36,8 @@ const CMDLINE_LIMIT: usize = 16 * 1024;
 pub struct Finding {
     /// The restorer.
     pub by: Restorer,
-    /// One cause for each device that it will turn on at the next boot; empty if it will turn on none.
+    /// One cause for each device that it will turn on at the next boot; empty if it will turn on
+    /// none.
     pub causes: Result<Vec<Cause>, Failure>,
 }
 
@@ -51,22 +53,41 @@ type Find = fn(&Context<'_>) -> Result<Vec<Cause>, Failure>;
 const FINDERS: &[(Restorer, Find)] = &[
     (Restorer::DphysSwapfile, dphys::find),
     (Restorer::RpiSwap, rpi_swap::find),
-    (Restorer::ZramConfig, |context| services::find(context, Restorer::ZramConfig)),
-    (Restorer::ZramTools, |context| services::find(context, Restorer::ZramTools)),
+    (Restorer::ZramConfig, |context| {
+        services::find(context, Restorer::ZramConfig)
+    }),
+    (Restorer::ZramTools, |context| {
+        services::find(context, Restorer::ZramTools)
+    }),
     (Restorer::ZramGenerator, zram_generator::find),
     (Restorer::Fstab, fstab::find),
     (Restorer::SwapUnit, swap_unit::find),
     (Restorer::GptAuto, gpt_auto::find),
-    (Restorer::Swapspace, |context| services::find(context, Restorer::Swapspace)),
+    (Restorer::Swapspace, |context| {
+        services::find(context, Restorer::Swapspace)
+    }),
     (Restorer::Service, services::find_own),
 ];
 
 /// Checks every restorer.
 #[must_use]
 pub fn find(root: &Root) -> Vec<Finding> {
-    let switches = root.text("proc/cmdline", CMDLINE_LIMIT).map(|text| Switches::parse(&text)).unwrap_or_default();
-    let context = Context { root, systemd: Systemd::read(root), switches };
-    FINDERS.iter().map(|(by, find)| Finding { by: *by, causes: find(&context) }).collect()
+    let switches = root
+        .text("proc/cmdline", CMDLINE_LIMIT)
+        .map(|text| Switches::parse(&text))
+        .unwrap_or_default();
+    let context = Context {
+        root,
+        systemd: Systemd::read(root),
+        switches,
+    };
+    FINDERS
+        .iter()
+        .map(|(by, find)| Finding {
+            by: *by,
+            causes: find(&context),
+        })
+        .collect()
 }
 
 impl<'r> Context<'r> {
@@ -75,7 +96,8 @@ impl<'r> Context<'r> {
         self.systemd.as_ref().map_err(Failure::again)
     }
 
-    /// Whether the swap unit of a path can be started: neither it nor the target that wants it is masked.
+    /// Whether the swap unit of a path can be started: neither it nor the target that wants it is
+    /// masked.
     fn can_start(&self, path: &str) -> Result<bool, Failure> {
         Ok(!is_masked(self.root, "swap.target")? && !is_masked(self.root, &unit::of_path(path))?)
     }

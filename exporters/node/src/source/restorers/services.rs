@@ -36,8 +36,17 @@ const KNOWN: &[Known] = &[
     },
 ];
 
-const fn zram(by: Restorer, unit: &'static str, settings: Option<(&'static str, &'static [&'static str])>) -> Known {
-    Known { by, unit, activates: Activates::Some(Kind::Zram), settings }
+const fn zram(
+    by: Restorer,
+    unit: &'static str,
+    settings: Option<(&'static str, &'static [&'static str])>,
+) -> Known {
+    Known {
+        by,
+        unit,
+        activates: Activates::Some(Kind::Zram),
+        settings,
+    }
 }
 
 /// The services of one package.
@@ -47,28 +56,46 @@ pub(super) fn find(context: &Context<'_>, by: Restorer) -> Result<Vec<Cause>, Fa
         if let Some(file) = context.systemd()?.starts_service(known.unit)?
             && !is_off(context, known)?
         {
-            causes.push(Cause { by, activates: known.activates.clone(), file });
+            causes.push(Cause {
+                by,
+                activates: known.activates.clone(),
+                file,
+            });
         }
     }
     Ok(causes)
 }
 
 fn is_off(context: &Context<'_>, known: &Known) -> Result<bool, Failure> {
-    let Some((file, variables)) = known.settings else { return Ok(false) };
+    let Some((file, variables)) = known.settings else {
+        return Ok(false);
+    };
     let text = absent_is(String::new(), context.root.text(file, SETTINGS_LIMIT))?;
-    Ok(variables.iter().any(|name| variable(&text, name) == Some("false")))
+    Ok(variables
+        .iter()
+        .any(|name| variable(&text, name) == Some("false")))
 }
 
 /// Services in `/etc/systemd/system` that start at boot and call `swapon`.
 pub(super) fn find_own(context: &Context<'_>) -> Result<Vec<Cause>, Failure> {
     let known = |unit: &str| unit == dphys::UNIT || KNOWN.iter().any(|known| known.unit == unit);
     let mut causes = Vec::new();
-    for (unit, _) in context.systemd()?.starts(|unit| unit.ends_with(".service") && !known(unit))? {
+    for (unit, _) in context
+        .systemd()?
+        .starts(|unit| unit.ends_with(".service") && !known(unit))?
+    {
         let own = systemd::file(context.root, &unit)?.filter(|file| file.starts_with("etc/"));
         if let Some(file) = own
-            && calls_swapon(&absent_is(Vec::new(), context.root.read(&file, SETTINGS_LIMIT))?)
+            && calls_swapon(&absent_is(
+                Vec::new(),
+                context.root.read(&file, SETTINGS_LIMIT),
+            )?)
         {
-            causes.push(Cause { by: Restorer::Service, activates: Activates::Anything, file: format!("/{file}") });
+            causes.push(Cause {
+                by: Restorer::Service,
+                activates: Activates::Anything,
+                file: format!("/{file}"),
+            });
         }
     }
     Ok(causes)
@@ -76,5 +103,6 @@ pub(super) fn find_own(context: &Context<'_>) -> Result<Vec<Cause>, Failure> {
 
 pub(crate) fn calls_swapon(unit: &[u8]) -> bool {
     let text = String::from_utf8_lossy(unit);
-    text.lines().any(|line| line.trim_start().starts_with("Exec") && line.contains("swapon"))
+    text.lines()
+        .any(|line| line.trim_start().starts_with("Exec") && line.contains("swapon"))
 }

@@ -18,7 +18,10 @@ fn a_request_with_a_command_has_space_for_the_response() {
     let message = request(TEMP);
     assert_eq!(message.len(), MAX_BYTES);
     assert_eq!(word(&message, 0), u32::try_from(MAX_BYTES).ok());
-    assert_eq!(message[HEADER + TAG_HEADER..][..17], *b"\0\0\0\0measure_temp\0");
+    assert_eq!(
+        message[HEADER + TAG_HEADER..][..17],
+        *b"\0\0\0\0measure_temp\0"
+    );
 }
 
 #[test]
@@ -27,7 +30,10 @@ fn a_message_in_reused_memory_keeps_no_old_bytes() {
         for question in ALL {
             assert_eq!(request_reusing(before.clone(), question), request(question));
         }
-        assert_eq!(response::text_reusing(before, TEMP, b"t"), response::text(TEMP, b"t"));
+        assert_eq!(
+            response::text_reusing(before, TEMP, b"t"),
+            response::text(TEMP, b"t")
+        );
     }
     let long = response::text(Question::Text(Command::MeasureClock(Clock::H264)), b"x");
     assert_eq!(text(&long), Ok(&b"x"[..]), "the command is removed");
@@ -35,19 +41,40 @@ fn a_message_in_reused_memory_keeps_no_old_bytes() {
 
 #[test]
 fn responses_are_parsed() {
-    assert_eq!(text(&response::text(TEMP, b"temp=48.2'C\n")), Ok(&b"temp=48.2'C"[..]));
-    assert_eq!(number(&response::words(Question::Tag(MEASURED), &[3, 600_117_184]), MEASURED), Ok(600_117_184));
-    assert_eq!(number(&response::words(Question::Tag(Tag::Throttled), &[0x5_0005]), Tag::Throttled), Ok(0x5_0005));
+    assert_eq!(
+        text(&response::text(TEMP, b"temp=48.2'C\n")),
+        Ok(&b"temp=48.2'C"[..])
+    );
+    assert_eq!(
+        number(
+            &response::words(Question::Tag(MEASURED), &[3, 600_117_184]),
+            MEASURED
+        ),
+        Ok(600_117_184)
+    );
+    assert_eq!(
+        number(
+            &response::words(Question::Tag(Tag::Throttled), &[0x5_0005]),
+            Tag::Throttled
+        ),
+        Ok(0x5_0005)
+    );
 }
 
 #[test]
 fn unanswered_and_refused_requests_are_different_errors() {
     let asked = Question::Tag(MEASURED);
-    assert_eq!(number(&response::unanswered(asked), MEASURED), Err(ParseError::Unknown));
+    assert_eq!(
+        number(&response::unanswered(asked), MEASURED),
+        Err(ParseError::Unknown)
+    );
     assert_eq!(number(&request(asked), MEASURED), Err(ParseError::Unknown));
     let mut failed = response::words(asked, &[3, 1]);
     failed[4..8].copy_from_slice(&0x8000_0001_u32.to_le_bytes());
-    assert_eq!(number(&failed, MEASURED).unwrap_err().kind(), gjallarhorn_service::FailureKind::Refused);
+    assert_eq!(
+        number(&failed, MEASURED).unwrap_err().kind(),
+        gjallarhorn_service::FailureKind::Refused
+    );
     let mut coded = response::text(TEMP, b"temp=1.0'C");
     coded[HEADER + TAG_HEADER] = 2;
     assert_eq!(text(&coded), Err(ParseError::Refused("error 0x2".into())));
@@ -55,11 +82,23 @@ fn unanswered_and_refused_requests_are_different_errors() {
 
 #[test]
 fn a_response_to_another_request_is_malformed() {
-    let other = response::words(Question::Tag(Tag::ClockMeasured(Clock::Core)), &[4, 500_000_000]);
-    assert!(matches!(number(&other, MEASURED), Err(ParseError::Malformed(_))));
-    assert!(matches!(number(&other, Tag::Throttled), Err(ParseError::Malformed(_))));
+    let other = response::words(
+        Question::Tag(Tag::ClockMeasured(Clock::Core)),
+        &[4, 500_000_000],
+    );
+    assert!(matches!(
+        number(&other, MEASURED),
+        Err(ParseError::Malformed(_))
+    ));
+    assert!(matches!(
+        number(&other, Tag::Throttled),
+        Err(ParseError::Malformed(_))
+    ));
     let short = response::words(Question::Tag(MEASURED), &[3]);
-    assert!(matches!(number(&short, MEASURED), Err(ParseError::Malformed(_))));
+    assert!(matches!(
+        number(&short, MEASURED),
+        Err(ParseError::Malformed(_))
+    ));
 }
 
 proptest! {
@@ -71,7 +110,8 @@ proptest! {
         }
     }
 
-    /// A valid response with a few changed bytes, so that more of the parser runs than with random bytes.
+    /// A valid response with a few changed bytes, so that more of the parser runs than with random
+    /// bytes.
     #[test]
     fn changed_answers_are_parsed_or_rejected(at in 0..MAX_BYTES, byte: u8, cut in 0..MAX_BYTES) {
         for mut message in [response::text(TEMP, b"temp=48.2'C"), response::words(Question::Tag(MEASURED), &[3, 9])] {

@@ -12,14 +12,44 @@ const ZONE: &str = "sys/class/thermal/thermal_zone0";
 
 /// A source of the kernel, its poll, its most important file, and an invalid value.
 const FILES: &[(&str, &str, &str, &str)] = &[
-    (HWMON_VOLT, SAMPLER, "sys/class/hwmon/hwmon3/in0_lcrit_alarm", "maybe"),
-    (THERMAL, SAMPLER, "sys/class/thermal/thermal_zone0/temp", "warm"),
-    (CPUFREQ, CPUFREQ, "sys/devices/system/cpu/cpufreq/policy0/scaling_cur_freq", "<unsupported>"),
+    (
+        HWMON_VOLT,
+        SAMPLER,
+        "sys/class/hwmon/hwmon3/in0_lcrit_alarm",
+        "maybe",
+    ),
+    (
+        THERMAL,
+        SAMPLER,
+        "sys/class/thermal/thermal_zone0/temp",
+        "warm",
+    ),
+    (
+        CPUFREQ,
+        CPUFREQ,
+        "sys/devices/system/cpu/cpufreq/policy0/scaling_cur_freq",
+        "<unsupported>",
+    ),
     (FAN, FAN, "sys/class/hwmon/hwmon2/fan1_input", "fast"),
-    (SENSORS, SENSORS, "sys/class/hwmon/hwmon1/temp1_input", "hot"),
+    (
+        SENSORS,
+        SENSORS,
+        "sys/class/hwmon/hwmon1/temp1_input",
+        "hot",
+    ),
     (RTC, RTC, "sys/class/rtc/rtc0/battery_voltage", "full"),
-    (PSU, DEVICETREE, "proc/device-tree/chosen/power/max_current", "five amperes"),
-    (BOOTLOADER, DEVICETREE, "proc/device-tree/chosen/bootloader/build_timestamp", "long ago"),
+    (
+        PSU,
+        DEVICETREE,
+        "proc/device-tree/chosen/power/max_current",
+        "five amperes",
+    ),
+    (
+        BOOTLOADER,
+        DEVICETREE,
+        "proc/device-tree/chosen/bootloader/build_timestamp",
+        "long ago",
+    ),
 ];
 
 /// The state of a source after a change of the machine and one round.
@@ -35,10 +65,22 @@ fn state_after(source: &str, poll: &str, change: impl FnOnce(&TestMachine)) -> &
 #[test]
 fn every_invalid_file_is_malformed() {
     for (source, poll, file, invalid) in FILES {
-        assert_eq!(state_after(source, poll, |machine| machine.write(file, invalid)), "malformed", "{source}");
-        assert_eq!(state_after(source, poll, |machine| machine.write(file, "")), "malformed", "{source}");
         assert_eq!(
-            state_after(source, poll, |machine| fs::write(machine.at(file), [0xff; 9]).unwrap()),
+            state_after(source, poll, |machine| machine.write(file, invalid)),
+            "malformed",
+            "{source}"
+        );
+        assert_eq!(
+            state_after(source, poll, |machine| machine.write(file, "")),
+            "malformed",
+            "{source}"
+        );
+        assert_eq!(
+            state_after(source, poll, |machine| fs::write(
+                machine.at(file),
+                [0xff; 9]
+            )
+            .unwrap()),
             "malformed",
             "{source}"
         );
@@ -49,8 +91,16 @@ fn every_invalid_file_is_malformed() {
 fn every_missing_file_is_absent() {
     for (source, poll, file, _) in FILES {
         // A fan or a disk has other files, which are valid.
-        let expected = if matches!(*source, FAN | SENSORS) { "ok" } else { "absent" };
-        assert_eq!(state_after(source, poll, |machine| machine.remove(file)), expected, "{source}");
+        let expected = if matches!(*source, FAN | SENSORS) {
+            "ok"
+        } else {
+            "absent"
+        };
+        assert_eq!(
+            state_after(source, poll, |machine| machine.remove(file)),
+            expected,
+            "{source}"
+        );
     }
     let no_sensors = |machine: &TestMachine| machine.remove("sys/class/hwmon");
     assert_eq!(state_after(FAN, FAN, no_sensors), "absent");
@@ -68,7 +118,11 @@ fn every_file_that_is_a_folder_is_refused() {
             fs::create_dir(machine.at(file)).unwrap();
         };
         // A refused value fails the round only if there is no other value.
-        let expected = if matches!(*source, FAN | SENSORS) { "ok" } else { "refused" };
+        let expected = if matches!(*source, FAN | SENSORS) {
+            "ok"
+        } else {
+            "refused"
+        };
         assert_eq!(state_after(source, poll, refuses), expected, "{source}");
     }
 }
@@ -96,7 +150,10 @@ fn states(behaviour: Behaviour) -> [&'static str; 4] {
         let _ = stage.round(source, at(0));
     }
     let page = stage.page(at(0));
-    assert!(!page.contains("rpi_throttle_flags") && !page.contains("rpi_supply_volts"), "{page}");
+    assert!(
+        !page.contains("rpi_throttle_flags") && !page.contains("rpi_supply_volts"),
+        "{page}"
+    );
     assert!(!page.contains("rpi_clock_measured"), "{page}");
     assert_eq!(
         value(&page, "rpi_temperature_celsius{sensor=\"soc_kernel\"}"),
@@ -121,8 +178,14 @@ fn every_failure_of_the_firmware_has_its_state() {
         (errno(Errno::ENOSYS), "unsupported"),
         (errno(Errno::ENOTTY), "unsupported"),
         (errno(Errno::ETIMEDOUT), "timeout"),
-        (Behaviour::AnswersWith(Outcome::Message(b"nonsense".to_vec())), "malformed"),
-        (Behaviour::AnswersWith(Outcome::Message(vec![0xff; 9000])), "malformed"),
+        (
+            Behaviour::AnswersWith(Outcome::Message(b"nonsense".to_vec())),
+            "malformed",
+        ),
+        (
+            Behaviour::AnswersWith(Outcome::Message(vec![0xff; 9000])),
+            "malformed",
+        ),
         (Behaviour::Fails(FailureKind::Lost), "lost"),
         (Behaviour::Fails(FailureKind::Timeout), "timeout"),
     ] {
@@ -139,28 +202,60 @@ fn a_hanging_firmware_is_reported_and_affects_no_other_source() {
     for second in 1..4 {
         stage.sample(at(second));
     }
-    stage.machine.write("sys/class/hwmon/hwmon3/in0_lcrit_alarm", "1");
+    stage
+        .machine
+        .write("sys/class/hwmon/hwmon3/in0_lcrit_alarm", "1");
     stage.sample(at(4));
     assert_eq!(stage.state_of(GENCMD), "blocked");
     assert!(stage.role.explain(at(4)).contains("has no answer yet"));
     let page = stage.page(at(4));
-    let events = value(&page, "rpi_throttle_events_total{condition=\"under_voltage\"}");
-    assert_eq!((value(&page, "rpi_undervoltage_alarm"), events), (Some("1"), Some("1")), "the kernel's alarm is seen");
+    let events = value(
+        &page,
+        "rpi_throttle_events_total{condition=\"under_voltage\"}",
+    );
+    assert_eq!(
+        (value(&page, "rpi_undervoltage_alarm"), events),
+        (Some("1"), Some("1")),
+        "the kernel's alarm is seen"
+    );
     stage.set_behaviour(Behaviour::Answers);
     stage.sample(at(5));
-    assert_eq!((stage.state_of(GENCMD), stage.value("rpi_throttle_flags", at(5)).as_deref()), ("ok", Some("0")));
+    assert_eq!(
+        (
+            stage.state_of(GENCMD),
+            stage.value("rpi_throttle_flags", at(5)).as_deref()
+        ),
+        ("ok", Some("0"))
+    );
 }
 
 #[test]
 fn one_invalid_trip_point_or_line_affects_no_other_value() {
     let stage = Stage::fixture("pi5");
-    stage.machine.write(&format!("{ZONE}/trip_point_0_temp"), "low");
+    stage
+        .machine
+        .write(&format!("{ZONE}/trip_point_0_temp"), "low");
     let readings = "EXT5V_V volt(24)=5.0V\nHDMI_V volt(23)=nanV\n";
     stage.machine.write("dev/vcio/pmic_read_adc", readings);
     stage.rounds(at(0));
-    assert_eq!((stage.state_of(FAN), stage.state_of(PMIC)), ("malformed", "malformed"));
+    assert_eq!(
+        (stage.state_of(FAN), stage.state_of(PMIC)),
+        ("malformed", "malformed")
+    );
     let page = stage.page(at(0));
     assert_eq!(value(&page, "rpi_fan_rpm{fan=\"pwmfan\"}"), Some("1468"));
-    assert_eq!(value(&page, "rpi_temperature_limit_celsius{sensor=\"soc_kernel\",limit=\"critical\"}"), Some("110"));
-    assert_eq!((value(&page, "rpi_supply_volts"), value(&page, "rpi_pmic_power_watts")), (Some("5"), None));
+    assert_eq!(
+        value(
+            &page,
+            "rpi_temperature_limit_celsius{sensor=\"soc_kernel\",limit=\"critical\"}"
+        ),
+        Some("110")
+    );
+    assert_eq!(
+        (
+            value(&page, "rpi_supply_volts"),
+            value(&page, "rpi_pmic_power_watts")
+        ),
+        (Some("5"), None)
+    );
 }

@@ -16,7 +16,9 @@ pub(super) struct TestMachine {
 impl TestMachine {
     /// The machine of a fixture.
     pub(super) fn fixture(name: &str) -> TestMachine {
-        let machine = TestMachine { folder: tempfile::tempdir().unwrap() };
+        let machine = TestMachine {
+            folder: tempfile::tempdir().unwrap(),
+        };
         for (path, (kind, lines)) in entries(&manifest(name)) {
             machine.put(&path, kind, &lines);
         }
@@ -41,7 +43,11 @@ impl TestMachine {
     pub(super) fn remove(&self, path: &str) {
         let path = self.at(path);
         let is_folder = fs::symlink_metadata(&path).unwrap().is_dir();
-        if is_folder { fs::remove_dir_all(&path).unwrap() } else { fs::remove_file(&path).unwrap() }
+        if is_folder {
+            fs::remove_dir_all(&path).unwrap()
+        } else {
+            fs::remove_file(&path).unwrap()
+        }
     }
 
     fn put(&self, path: &str, kind: char, lines: &[String]) {
@@ -51,29 +57,48 @@ impl TestMachine {
             'L' => symlink(&lines[0], place).unwrap(),
             'N' => fs::write(place, lines[0].replace("\\0", "\0") + "\0").unwrap(),
             'U' => fs::write(place, number(&lines[0]).to_be_bytes()).unwrap(),
-            'F' | 'M' => fs::write(place, lines.iter().map(|line| format!("{line}\n")).collect::<String>()).unwrap(),
+            'F' | 'M' => fs::write(
+                place,
+                lines
+                    .iter()
+                    .map(|line| format!("{line}\n"))
+                    .collect::<String>(),
+            )
+            .unwrap(),
             _ => panic!("{path}: unknown kind {kind}"),
         }
     }
 }
 
 fn manifest(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures").join(name).with_extension("tree")
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("fixtures")
+        .join(name)
+        .with_extension("tree")
 }
 
 fn entries(manifest: &Path) -> Entries {
     let text = gjallarhorn_service::bounded::read_text(manifest, 1 << 20).unwrap();
     let (mut all, mut own) = (Entries::new(), Vec::new());
-    for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+    for line in text
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+    {
         if let Some(other) = line.strip_prefix("INCLUDE ") {
             all.extend(entries(&manifest.with_file_name(other)));
         } else if let Some(dropped) = line.strip_prefix("DROP ") {
             all.retain(|path, _| path != dropped && !path.starts_with(&format!("{dropped}/")));
         } else {
-            let [kind, path, content, source] = line.split(" | ").collect::<Vec<_>>()[..] else { panic!("{line}") };
+            let [kind, path, content, source] = line.split(" | ").collect::<Vec<_>>()[..] else {
+                panic!("{line}")
+            };
             assert!(!source.trim().is_empty(), "a line without a source: {line}");
             let adds = kind == "M" && own.contains(&path.to_owned());
-            let mut lines = if adds { all.remove(path).unwrap().1 } else { Vec::new() };
+            let mut lines = if adds {
+                all.remove(path).unwrap().1
+            } else {
+                Vec::new()
+            };
             lines.push(content.to_owned());
             own.push(path.to_owned());
             all.insert(path.to_owned(), (kind.chars().next().unwrap(), lines));
@@ -83,5 +108,7 @@ fn entries(manifest: &Path) -> Entries {
 }
 
 fn number(text: &str) -> u32 {
-    text.strip_prefix("0x").map_or_else(|| text.parse(), |digits| u32::from_str_radix(digits, 16)).unwrap()
+    text.strip_prefix("0x")
+        .map_or_else(|| text.parse(), |digits| u32::from_str_radix(digits, 16))
+        .unwrap()
 }

@@ -19,8 +19,16 @@ const PAUSE: Duration = Duration::from_millis(10);
 /// Runs the role on a machine, with the shortest deadlines.
 fn serve(machine: &TestMachine) -> (Roles, Health) {
     let health = Health::new("test");
-    let config = Config { deadline: Span::seconds(1), ..parse("pi", "{}").unwrap() };
-    let role = Arc::new(Pi::new(&config, machine.root(), &health, Box::new(FakeFirmware::new(machine))));
+    let config = Config {
+        deadline: Span::seconds(1),
+        ..parse("pi", "{}").unwrap()
+    };
+    let role = Arc::new(Pi::new(
+        &config,
+        machine.root(),
+        &health,
+        Box::new(FakeFirmware::new(machine)),
+    ));
     (Roles::start(vec![role], &health).unwrap(), health)
 }
 
@@ -29,13 +37,19 @@ async fn wait_for_state(roles: &Roles, health: &Health, source: &str, state: &st
     let seen = async {
         loop {
             let page = roles.page(TIMEOUT).await;
-            if health.sources(Timestamp::now()).iter().any(|row| row.source == source && row.state == state) {
+            if health
+                .sources(Timestamp::now())
+                .iter()
+                .any(|row| row.source == source && row.state == state)
+            {
                 return page;
             }
             tokio::time::sleep(PAUSE).await;
         }
     };
-    tokio::time::timeout(TIMEOUT, seen).await.unwrap_or_else(|_| panic!("{source} is never {state}"))
+    tokio::time::timeout(TIMEOUT, seen)
+        .await
+        .unwrap_or_else(|_| panic!("{source} is never {state}"))
 }
 
 /// Puts a FIFO in place of a file.
@@ -67,11 +81,17 @@ async fn a_disk_that_does_not_answer_affects_no_other_source() {
         "rpi_fan_rpm{",
         "rpi_supply_volts ",
     ] {
-        assert!(page.contains(series), "{series} is missing because of a disk:\n{page}");
+        assert!(
+            page.contains(series),
+            "{series} is missing because of a disk:\n{page}"
+        );
     }
     release(&path, "20000\n");
     let page = wait_for_state(&roles, &health, SENSORS, "ok").await;
-    assert!(page.contains("rpi_temperature_celsius{sensor=\"nvme0_composite\"} 20\n"), "{page}");
+    assert!(
+        page.contains("rpi_temperature_celsius{sensor=\"nvme0_composite\"} 20\n"),
+        "{page}"
+    );
 }
 
 #[tokio::test]
@@ -81,8 +101,14 @@ async fn every_hanging_source_is_reported_and_the_page_has_the_others() {
         (HWMON_VOLT, "sys/class/hwmon/hwmon3/in0_lcrit_alarm"),
         (RTC, "sys/class/rtc/rtc0/battery_voltage"),
         (FAN, "sys/class/hwmon/hwmon2/fan1_input"),
-        (CPUFREQ, "sys/devices/system/cpu/cpufreq/policy0/scaling_cur_freq"),
-        (BOOTLOADER, "proc/device-tree/chosen/bootloader/build_timestamp"),
+        (
+            CPUFREQ,
+            "sys/devices/system/cpu/cpufreq/policy0/scaling_cur_freq",
+        ),
+        (
+            BOOTLOADER,
+            "proc/device-tree/chosen/bootloader/build_timestamp",
+        ),
     ];
     let paths: Vec<PathBuf> = files.iter().map(|(_, file)| hang(&machine, file)).collect();
     let (roles, health) = serve(&machine);
@@ -90,7 +116,10 @@ async fn every_hanging_source_is_reported_and_the_page_has_the_others() {
         wait_for_state(&roles, &health, source, "blocked").await;
     }
     let page = wait_for_state(&roles, &health, SAMPLER, "blocked").await;
-    assert!(page.contains("rpi_board_info{") && page.contains("rpi_supply_volts "), "{page}");
+    assert!(
+        page.contains("rpi_board_info{") && page.contains("rpi_supply_volts "),
+        "{page}"
+    );
     assert!(!page.contains("rpi_undervoltage_alarm"), "{page}");
     for path in &paths {
         release(path, "0\n");

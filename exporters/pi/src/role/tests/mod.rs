@@ -49,17 +49,30 @@ struct FakeFirmware {
 impl FakeFirmware {
     fn new(machine: &TestMachine) -> FakeFirmware {
         let (behaviour, exchanges) = (Arc::new(Mutex::new(Behaviour::Answers)), Arc::default());
-        FakeFirmware { devices: Devices::new(&machine.at("dev")), behaviour, busy: None, exchanges }
+        FakeFirmware {
+            devices: Devices::new(&machine.at("dev")),
+            behaviour,
+            busy: None,
+            exchanges,
+        }
     }
 
     fn answers(&mut self, questions: &[Question], out_of_time: bool) -> Vec<Answer> {
         let asked = exchange::encode_questions(questions).unwrap();
-        exchange::decode_answers(&self.devices.answers(&asked, Vec::new(), || out_of_time), questions.len()).unwrap()
+        exchange::decode_answers(
+            &self.devices.answers(&asked, Vec::new(), || out_of_time),
+            questions.len(),
+        )
+        .unwrap()
     }
 }
 
 impl AskFirmware for FakeFirmware {
-    fn exchange(&mut self, questions: &[Question], _deadline: Duration) -> Result<Vec<Answer>, Failure> {
+    fn exchange(
+        &mut self,
+        questions: &[Question],
+        _deadline: Duration,
+    ) -> Result<Vec<Answer>, Failure> {
         lock(&self.exchanges).push(questions.to_vec());
         if self.busy_since().is_some() {
             return Err(Failure::new(FailureKind::Blocked, "ask", "the child"));
@@ -68,7 +81,13 @@ impl AskFirmware for FakeFirmware {
         match behaviour {
             Behaviour::Answers => Ok(self.answers(questions, false)),
             Behaviour::IsSlow => Ok(self.answers(questions, true)),
-            Behaviour::AnswersWith(outcome) => Ok(vec![Answer { device: Device::Gencmd, outcome }; questions.len()]),
+            Behaviour::AnswersWith(outcome) => Ok(vec![
+                Answer {
+                    device: Device::Gencmd,
+                    outcome
+                };
+                questions.len()
+            ]),
             Behaviour::Hangs => {
                 self.busy = Some(Timestamp::now());
                 Err(Failure::new(FailureKind::Timeout, "ask", "the child"))
@@ -109,8 +128,18 @@ impl Stage {
     fn on(machine: TestMachine) -> Stage {
         let fake = FakeFirmware::new(&machine);
         let (behaviour, exchanges) = (Arc::clone(&fake.behaviour), Arc::clone(&fake.exchanges));
-        let role = Pi::new(&Config::default(), machine.root(), &Health::new("test"), Box::new(fake));
-        Stage { stage: testing::Stage::new(role), behaviour, exchanges, machine }
+        let role = Pi::new(
+            &Config::default(),
+            machine.root(),
+            &Health::new("test"),
+            Box::new(fake),
+        );
+        Stage {
+            stage: testing::Stage::new(role),
+            behaviour,
+            exchanges,
+            machine,
+        }
     }
 
     fn set_behaviour(&self, behaviour: Behaviour) {
@@ -138,12 +167,16 @@ impl Stage {
 }
 
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_800_000_000 + seconds), Duration::from_secs(10_000 + seconds))
+    Timestamp::at(
+        Duration::from_secs(1_800_000_000 + seconds),
+        Duration::from_secs(10_000 + seconds),
+    )
 }
 
 /// The value of one series on a page.
 fn value<'p>(page: &'p str, series: &str) -> Option<&'p str> {
-    page.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' '))
+    page.lines()
+        .find_map(|line| line.strip_prefix(series)?.strip_prefix(' '))
 }
 
 /// The lines with samples.

@@ -31,7 +31,11 @@ fn a_reused_sensor_number_is_another_sensor() {
     assert_eq!(stage.value(RP1, at(15)), None);
     let heat = stage.value("rpi_temperature_celsius{sensor=\"hwmon1_1\"}", at(15));
     assert_eq!(heat.as_deref(), Some("70.85"));
-    assert_eq!(stage.value(NVME, at(15)).as_deref(), Some("17.85"), "the other sensor is not affected");
+    assert_eq!(
+        stage.value(NVME, at(15)).as_deref(),
+        Some("17.85"),
+        "the other sensor is not affected"
+    );
 }
 
 #[test]
@@ -40,7 +44,9 @@ fn a_removed_sensor_has_no_sample_until_it_returns() {
     stage.machine.remove(&format!("{FAN_CHIP}/fan1_input"));
     stage.round(FAN, at(15)).unwrap();
     assert_eq!(stage.value(RPM, at(15)), None);
-    stage.machine.write(&format!("{FAN_CHIP}/fan1_input"), "900");
+    stage
+        .machine
+        .write(&format!("{FAN_CHIP}/fan1_input"), "900");
     stage.round(FAN, at(30)).unwrap();
     assert_eq!(stage.value(RPM, at(30)).as_deref(), Some("900"));
 }
@@ -49,11 +55,18 @@ fn a_removed_sensor_has_no_sample_until_it_returns() {
 fn an_invalid_value_is_an_error_in_every_round() {
     let stage = polled_once();
     for second in [15, 30] {
-        stage.machine.write(&format!("{FAN_CHIP}/fan1_input"), "fast");
-        assert_eq!(stage.round(FAN, at(second)).unwrap_err().kind, FailureKind::Malformed);
+        stage
+            .machine
+            .write(&format!("{FAN_CHIP}/fan1_input"), "fast");
+        assert_eq!(
+            stage.round(FAN, at(second)).unwrap_err().kind,
+            FailureKind::Malformed
+        );
         assert_eq!(stage.value(RPM, at(second)), None);
     }
-    stage.machine.write(&format!("{FAN_CHIP}/fan1_input"), "900");
+    stage
+        .machine
+        .write(&format!("{FAN_CHIP}/fan1_input"), "900");
     stage.round(FAN, at(45)).unwrap();
     assert_eq!(stage.value(RPM, at(45)).as_deref(), Some("900"));
 }
@@ -64,10 +77,17 @@ fn missing_folders_are_an_error_in_every_round() {
     stage.machine.remove("sys/class/thermal/thermal_zone0");
     stage.machine.remove("sys/class/hwmon");
     for second in [0, 15, 30] {
-        let of = |outcome: Result<(), Failure>| outcome.map_err(|failure| format!("{failure:?}")).unwrap_err();
+        let of = |outcome: Result<(), Failure>| {
+            outcome
+                .map_err(|failure| format!("{failure:?}"))
+                .unwrap_err()
+        };
         let whys = [FAN, SENSORS].map(|source| of(stage.round(source, at(second))));
         let [fan, sensors] = whys;
-        assert!(fan.contains("Absent") && sensors.contains("Absent") && sensors.contains("list"), "{fan} {sensors}");
+        assert!(
+            fan.contains("Absent") && sensors.contains("Absent") && sensors.contains("list"),
+            "{fan} {sensors}"
+        );
     }
 }
 
@@ -79,9 +99,15 @@ fn the_fan_on_the_io_board_of_a_compute_module_is_seen_to_stall() {
         stage.machine.write(&format!("{FAN_CHIP}/{file}"), content);
     }
     for step in 0..8 {
-        stage.machine.write("sys/class/thermal/thermal_zone0/temp", &format!("{}", 78_000 + 1000 * step));
+        stage.machine.write(
+            "sys/class/thermal/thermal_zone0/temp",
+            &format!("{}", 78_000 + 1000 * step),
+        );
         stage.round(FAN, at(step * 15)).unwrap();
     }
     let page = stage.page(at(106));
-    assert!(page.contains("rpi_fan_stalled{fan=\"emc2305\"} 1"), "{page}");
+    assert!(
+        page.contains("rpi_fan_stalled{fan=\"emc2305\"} 1"),
+        "{page}"
+    );
 }

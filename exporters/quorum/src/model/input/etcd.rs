@@ -20,6 +20,7 @@ pub struct Log {
     pub index: u64,
     /// It has not reached the index that the longest log already had ten seconds before.
     pub is_stalled: bool,
-    /// The member answered a linearizable read. Equal indexes prove nothing while nothing is committed.
+    /// The member answered a linearizable read. Equal indexes prove nothing while nothing is
+    /// committed.
     pub has_read: bool,
 }

@@ -12,8 +12,8 @@ pub struct Kubernetes {
     pub now: u64,
     /// The name of this host.
     pub host: String,
-    /// Each API server that was asked, by the address of the member on its host. On a node without dqlite only its own is, with
-    /// an empty address.
+    /// Each API server that was asked, by the address of the member on its host. On a node without
+    /// dqlite only its own is, with an empty address.
     pub servers: BTreeMap<String, ApiState>,
     /// The Nodes, or why they are unknown.
     pub nodes: Result<Vec<Node>, String>,

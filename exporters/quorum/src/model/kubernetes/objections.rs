@@ -1,6 +1,8 @@
-//! Why no node should be stopped now, although the datastore would survive it: Kubernetes is not back on another one.
+//! Why no node should be stopped now, although the datastore would survive it: Kubernetes is not
+//! back on another one.
 //!
-//! A Node stays ready for up to 50 seconds after its kubelet has ended. So the condition alone does not show that a node is back.
+//! A Node stays ready for up to 50 seconds after its kubelet has ended. So the condition alone does
+//! not show that a node is back.
 
 use super::{ApiState, Kubernetes, Machine};
 use crate::labels::{ApiFault, Duty};
@@ -24,21 +26,42 @@ struct Objection<'a> {
 pub(super) fn apply(cluster: &mut ClusterStatus, input: &Input, kubernetes: &Kubernetes) {
     let about = |machine| {
         let (answer, reason) = objection(machine, input, kubernetes)?;
-        Some(Objection { machine: Some(machine), answer, reason })
+        Some(Objection {
+            machine: Some(machine),
+            answer,
+            reason,
+        })
     };
     let mut objections: Vec<Objection<'_>> = cluster.machines.iter().filter_map(about).collect();
     if let Err(why) = &kubernetes.nodes {
         let reason = format!("the state of Kubernetes is unknown ({why})");
-        objections.push(Objection { machine: None, answer: SafeToStop::CannotTell, reason });
+        objections.push(Objection {
+            machine: None,
+            answer: SafeToStop::CannotTell,
+            reason,
+        });
     }
     objections.sort_by_key(|objection| objection.answer != SafeToStop::No);
-    for advice in cluster.advice.iter_mut().filter(|advice| advice.safe_to_stop == SafeToStop::Yes) {
-        let concerns = |objection: &&Objection<'_>| objection.machine.is_none_or(|machine| !is_about(advice, machine));
-        let Some(Objection { answer, reason, .. }) = objections.iter().find(concerns) else { continue };
+    for advice in cluster
+        .advice
+        .iter_mut()
+        .filter(|advice| advice.safe_to_stop == SafeToStop::Yes)
+    {
+        let concerns = |objection: &&Objection<'_>| {
+            objection
+                .machine
+                .is_none_or(|machine| !is_about(advice, machine))
+        };
+        let Some(Objection { answer, reason, .. }) = objections.iter().find(concerns) else {
+            continue;
+        };
         advice.safe_to_stop = *answer;
         advice.sentence = match answer {
             SafeToStop::No => format!("No, do not stop {}: {reason}.", advice.node),
-            _ => format!("Cannot tell whether {} can be stopped: {reason}.", advice.node),
+            _ => format!(
+                "Cannot tell whether {} can be stopped: {reason}.",
+                advice.node
+            ),
         };
     }
     if let (Some(true), Some(objection)) = (cluster.safe_to_change, objections.first()) {
@@ -53,19 +76,33 @@ fn is_about(advice: &StopAdvice, machine: &Machine) -> bool {
     }
 }
 
-fn objection(machine: &Machine, input: &Input, kubernetes: &Kubernetes) -> Option<(SafeToStop, String)> {
-    let peer = machine.member.as_ref().and_then(|member| input.peer(&member.address));
+fn objection(
+    machine: &Machine,
+    input: &Input,
+    kubernetes: &Kubernetes,
+) -> Option<(SafeToStop, String)> {
+    let peer = machine
+        .member
+        .as_ref()
+        .and_then(|member| input.peer(&member.address));
     let is_silent = peer.is_some_and(|peer| !peer.is_up());
     let is_long_down = machine.node.as_ref().is_some_and(|node| {
-        !node.is_ready && node.since.is_some_and(|since| kubernetes.now.saturating_sub(since) > LONG_DOWN)
+        !node.is_ready
+            && node
+                .since
+                .is_some_and(|since| kubernetes.now.saturating_sub(since) > LONG_DOWN)
     });
     let never_ran = is_silent && machine.node.is_none() && kubernetes.nodes.is_ok();
-    if machine.duty == Duty::LeftOver || never_ran || is_long_down && !peer.is_some_and(Peer::is_up) {
+    if machine.duty == Duty::LeftOver || never_ran || is_long_down && !peer.is_some_and(Peer::is_up)
+    {
         return None;
     }
     let name = &machine.name;
     if is_silent && matches!(machine.api, Some(ApiState::Faulty(_))) {
-        return Some((SafeToStop::No, format!("{name} is down{}", until_back(machine))));
+        return Some((
+            SafeToStop::No,
+            format!("{name} is down{}", until_back(machine)),
+        ));
     }
     of_api(machine, kubernetes).or_else(|| of_node(machine, kubernetes))
 }
@@ -74,15 +111,24 @@ fn of_api(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, Str
     let name = &machine.name;
     match &machine.api {
         Some(ApiState::Faulty(fault)) => {
-            let answer = if *fault == ApiFault::Timeout { SafeToStop::CannotTell } else { SafeToStop::No };
-            Some((answer, format!("Kubernetes {} on {name}; {JOURNAL}", fault.describe())))
+            let answer = if *fault == ApiFault::Timeout {
+                SafeToStop::CannotTell
+            } else {
+                SafeToStop::No
+            };
+            Some((
+                answer,
+                format!("Kubernetes {} on {name}; {JOURNAL}", fault.describe()),
+            ))
         }
-        Some(ApiState::JustStarted) => {
-            Some((SafeToStop::CannotTell, format!("Kubernetes has just started on {name}; ask again in a minute")))
-        }
-        Some(ApiState::Unknown(why)) => {
-            Some((SafeToStop::CannotTell, format!("the state of Kubernetes on {name} is unknown ({why})")))
-        }
+        Some(ApiState::JustStarted) => Some((
+            SafeToStop::CannotTell,
+            format!("Kubernetes has just started on {name}; ask again in a minute"),
+        )),
+        Some(ApiState::Unknown(why)) => Some((
+            SafeToStop::CannotTell,
+            format!("the state of Kubernetes on {name} is unknown ({why})"),
+        )),
         None if machine.member.is_some() && kubernetes.nodes.is_ok() => Some((
             SafeToStop::CannotTell,
             format!("Kubernetes on {name} has not been asked yet; ask again in half a minute"),
@@ -94,12 +140,21 @@ fn of_api(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, Str
 fn of_node(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, String)> {
     let name = &machine.name;
     let Some(node) = &machine.node else {
-        let reason = format!("no Node of Kubernetes has the name or the address of {name}; {JOURNAL}");
-        return (machine.member.is_some() && kubernetes.nodes.is_ok()).then_some((SafeToStop::CannotTell, reason));
+        let reason =
+            format!("no Node of Kubernetes has the name or the address of {name}; {JOURNAL}");
+        return (machine.member.is_some() && kubernetes.nodes.is_ok())
+            .then_some((SafeToStop::CannotTell, reason));
     };
     if !node.is_ready {
-        let hint = if machine.api.is_some() { format!("; {JOURNAL}") } else { until_back(machine) };
-        return Some((SafeToStop::No, format!("the Node {} is not ready{hint}", node.name)));
+        let hint = if machine.api.is_some() {
+            format!("; {JOURNAL}")
+        } else {
+            until_back(machine)
+        };
+        return Some((
+            SafeToStop::No,
+            format!("the Node {} is not ready{hint}", node.name),
+        ));
     }
     let reason = match (machine.snap, node.version) {
         (Some(snap), Some(kubelet)) if snap.minor != kubelet.minor => {

@@ -10,13 +10,17 @@ const CONTROL_PLANE_SKEW: u16 = 1;
 /// How many minor versions a kubelet may be older than an API server. It may not be newer.
 const KUBELET_SKEW: u16 = 3;
 
-/// Whether Kubernetes supports the version of a machine beside the control plane; `None` if a version is unknown. Of two
-/// API servers that are too far apart, the older one is not supported.
+/// Whether Kubernetes supports the version of a machine beside the control plane; `None` if a
+/// version is unknown. Of two API servers that are too far apart, the older one is not supported.
 #[must_use]
 pub fn is_supported(machine: &Machine, all: &[Machine]) -> Option<bool> {
     let control_plane = all.iter().filter(|one| one.duty == Duty::ControlPlane);
     let minors = control_plane.filter_map(|one| Some(one.version()?.minor));
-    let (own, oldest, newest) = (machine.version()?.minor, minors.clone().min()?, minors.max()?);
+    let (own, oldest, newest) = (
+        machine.version()?.minor,
+        minors.clone().min()?,
+        minors.max()?,
+    );
     match machine.duty {
         Duty::ControlPlane => Some(newest - own <= CONTROL_PLANE_SKEW),
         Duty::Worker => Some(own <= oldest && newest - own <= KUBELET_SKEW),
@@ -24,8 +28,9 @@ pub fn is_supported(machine: &Machine, all: &[Machine]) -> Option<bool> {
     }
 }
 
-/// The machines in the order in which to upgrade them: the control plane before the workers, and in it the oldest first, then
-/// those that the quorum needs least. While an upgrade is unfinished, only those that it has not reached.
+/// The machines in the order in which to upgrade them: the control plane before the workers, and in
+/// it the oldest first, then those that the quorum needs least. While an upgrade is unfinished,
+/// only those that it has not reached.
 #[must_use]
 pub fn upgrade_order(cluster: &ClusterStatus) -> Vec<&Machine> {
     let minor = |machine: &Machine| machine.version().map(|version| version.minor);
@@ -37,7 +42,12 @@ pub fn upgrade_order(cluster: &ClusterStatus) -> Vec<&Machine> {
     order.sort_by_key(|machine| {
         let member = machine.member.as_ref();
         let is_leader = member.is_some() && member == cluster.view.leader.as_ref();
-        (machine.duty == Duty::Worker, minor(machine), member.is_some_and(|one| one.role == Role::Voter), is_leader)
+        (
+            machine.duty == Duty::Worker,
+            minor(machine),
+            member.is_some_and(|one| one.role == Role::Voter),
+            is_leader,
+        )
     });
     order
 }

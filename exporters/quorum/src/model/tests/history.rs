@@ -8,7 +8,10 @@ use super::super::history::History;
 use super::*;
 
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_800_000_000 + seconds), Duration::from_secs(1_000 + seconds))
+    Timestamp::at(
+        Duration::from_secs(1_800_000_000 + seconds),
+        Duration::from_secs(1_000 + seconds),
+    )
 }
 
 fn add_round(history: &mut History, cluster: &TestCluster, seconds: u64, term: Option<u64>) {
@@ -20,14 +23,37 @@ fn add_round(history: &mut History, cluster: &TestCluster, seconds: u64, term: O
 fn an_election_between_two_scrapes_is_not_lost() {
     let mut history = History::default();
     add_round(&mut history, &TestCluster::three(), 0, Some(4));
-    add_round(&mut history, &TestCluster::three().down("b", PeerFailure::Refused), 3, Some(4));
-    add_round(&mut history, &TestCluster::three().down("b", PeerFailure::Refused).led_by(None), 6, Some(5));
-    let after = TestCluster::three().down("b", PeerFailure::Refused).led_by(Some('c'));
+    add_round(
+        &mut history,
+        &TestCluster::three().down("b", PeerFailure::Refused),
+        3,
+        Some(4),
+    );
+    add_round(
+        &mut history,
+        &TestCluster::three()
+            .down("b", PeerFailure::Refused)
+            .led_by(None),
+        6,
+        Some(5),
+    );
+    let after = TestCluster::three()
+        .down("b", PeerFailure::Refused)
+        .led_by(Some('c'));
     add_round(&mut history, &after, 9, Some(5));
-    assert_eq!((history.leaderless(), history.leader_changes()), (Duration::from_secs(6), 1));
-    assert_eq!(history.leader_since(&ClusterView::from_input(&after.0)), Some(at(9)));
+    assert_eq!(
+        (history.leaderless(), history.leader_changes()),
+        (Duration::from_secs(6), 1)
+    );
+    assert_eq!(
+        history.leader_since(&ClusterView::from_input(&after.0)),
+        Some(at(9))
+    );
     add_round(&mut history, &after, 12, Some(5));
-    assert_eq!(history.leader_since(&ClusterView::from_input(&after.0)), Some(at(9)));
+    assert_eq!(
+        history.leader_since(&ClusterView::from_input(&after.0)),
+        Some(at(9))
+    );
 }
 
 /// The same leader was elected twice more, which only the term shows.
@@ -37,8 +63,17 @@ fn each_new_term_is_an_election() {
     add_round(&mut history, &TestCluster::three(), 0, Some(1));
     add_round(&mut history, &TestCluster::three(), 3, Some(3));
     assert_eq!(history.leader_changes(), 2);
-    add_round(&mut history, &TestCluster::three().led_by(Some('c')), 6, Some(3));
-    assert_eq!(history.leader_changes(), 3, "another leader is an election, even if the term here is old");
+    add_round(
+        &mut history,
+        &TestCluster::three().led_by(Some('c')),
+        6,
+        Some(3),
+    );
+    assert_eq!(
+        history.leader_changes(),
+        3,
+        "another leader is an election, even if the term here is old"
+    );
 }
 
 #[test]
@@ -48,7 +83,12 @@ fn without_a_term_each_new_leader_is_an_election() {
     add_round(&mut history, &TestCluster::three().led_by(None), 3, None);
     add_round(&mut history, &TestCluster::three(), 6, None);
     assert_eq!(history.leader_changes(), 0, "the same leader as before");
-    add_round(&mut history, &TestCluster::three().led_by(Some('a')), 9, None);
+    add_round(
+        &mut history,
+        &TestCluster::three().led_by(Some('a')),
+        9,
+        None,
+    );
     assert_eq!(history.leader_changes(), 1);
 }
 

@@ -1,5 +1,5 @@
-//! Test clusters whose nodes are letters; `a` is this node. Every node reaches every other and reports its disk, until
-//! a test changes that.
+//! Test clusters whose nodes are letters; `a` is this node. Every node reaches every other and
+//! reports its disk, until a test changes that.
 
 mod etcd;
 mod history;
@@ -26,13 +26,27 @@ fn address(letter: char) -> String {
 }
 
 fn member(letter: char, role: Role) -> Member {
-    Member { id: u64::from(letter), address: address(letter), role }
+    Member {
+        id: u64::from(letter),
+        address: address(letter),
+        role,
+    }
 }
 
 /// A member list: `members("abc", "d", "e")` has three voters, a standby and a spare.
 fn members(voters: &str, standbys: &str, spares: &str) -> Vec<Member> {
-    let with_role = |letters: &str, role| letters.chars().map(move |letter| member(letter, role)).collect::<Vec<_>>();
-    [with_role(voters, Role::Voter), with_role(standbys, Role::Standby), with_role(spares, Role::Spare)].concat()
+    let with_role = |letters: &str, role| {
+        letters
+            .chars()
+            .map(move |letter| member(letter, role))
+            .collect::<Vec<_>>()
+    };
+    [
+        with_role(voters, Role::Voter),
+        with_role(standbys, Role::Standby),
+        with_role(spares, Role::Spare),
+    ]
+    .concat()
 }
 
 /// The disk of a healthy member that is in sync with this leader.
@@ -54,14 +68,27 @@ struct TestCluster(Input);
 impl TestCluster {
     /// A healthy cluster with this leader.
     fn new(members: Vec<Member>, leader: char) -> TestCluster {
-        let named = Leader { id: u64::from(leader), address: address(leader) };
+        let named = Leader {
+            id: u64::from(leader),
+            address: address(leader),
+        };
         let answer = |member: &Member| PeerAnswer {
             leader: (member.role == Role::Voter).then(|| named.clone()),
-            members: if member.role == Role::Spare { Vec::new() } else { members.clone() },
+            members: if member.role == Role::Spare {
+                Vec::new()
+            } else {
+                members.clone()
+            },
             failure_domain: Some(1),
         };
-        let addresses: Vec<String> = members.iter().map(|member| member.address.clone()).collect();
-        let up: BTreeMap<String, bool> = addresses.iter().map(|address| (address.clone(), true)).collect();
+        let addresses: Vec<String> = members
+            .iter()
+            .map(|member| member.address.clone())
+            .collect();
+        let up: BTreeMap<String, bool> = addresses
+            .iter()
+            .map(|address| (address.clone(), true))
+            .collect();
         let local = LocalNode {
             address: Some(address('a')),
             locks: Some(BTreeSet::from([Lock::HaCluster])),
@@ -69,13 +96,25 @@ impl TestCluster {
         };
         TestCluster(Input {
             local,
-            peers: members.iter().map(|m| Peer { address: m.address.clone(), answer: Ok(answer(m)) }).collect(),
+            peers: members
+                .iter()
+                .map(|m| Peer {
+                    address: m.address.clone(),
+                    answer: Ok(answer(m)),
+                })
+                .collect(),
             cluster_yaml: Some(members.clone()),
-            disks: addresses.iter().map(|address| (address.clone(), disk(leader))).collect(),
+            disks: addresses
+                .iter()
+                .map(|address| (address.clone(), disk(leader)))
+                .collect(),
             reachability: addresses
                 .iter()
                 .skip(1)
-                .map(|one| Reachability { observer: one.clone(), up: up.clone() })
+                .map(|one| Reachability {
+                    observer: one.clone(),
+                    up: up.clone(),
+                })
                 .collect(),
             approved_stops: BTreeMap::new(),
             names: NodeNames::default(),
@@ -89,7 +128,11 @@ impl TestCluster {
     }
 
     fn peer(&mut self, letter: char) -> &mut Peer {
-        self.0.peers.iter_mut().find(|peer| peer.address == address(letter)).unwrap()
+        self.0
+            .peers
+            .iter_mut()
+            .find(|peer| peer.address == address(letter))
+            .unwrap()
     }
 
     fn answer(&mut self, letter: char) -> &mut PeerAnswer {
@@ -112,10 +155,22 @@ impl TestCluster {
 
     /// Every voter that answers names this leader, or none.
     fn led_by(mut self, leader: Option<char>) -> TestCluster {
-        self.0.disks.values_mut().for_each(|disk| disk.in_sync_with = leader.map(u64::from));
+        self.0
+            .disks
+            .values_mut()
+            .for_each(|disk| disk.in_sync_with = leader.map(u64::from));
         let voters = |answer: &&mut PeerAnswer| !answer.members.is_empty();
-        for answer in self.0.peers.iter_mut().filter_map(|peer| peer.answer.as_mut().ok()).filter(voters) {
-            answer.leader = leader.map(|letter| Leader { id: u64::from(letter), address: address(letter) });
+        for answer in self
+            .0
+            .peers
+            .iter_mut()
+            .filter_map(|peer| peer.answer.as_mut().ok())
+            .filter(voters)
+        {
+            answer.leader = leader.map(|letter| Leader {
+                id: u64::from(letter),
+                address: address(letter),
+            });
         }
         self
     }
@@ -128,7 +183,14 @@ impl TestCluster {
     }
 
     fn full_disk(mut self, letter: char) -> TestCluster {
-        self.0.disks.insert(address(letter), Disk { open_segments: 0, free_bytes: Some(0), ..disk('b') });
+        self.0.disks.insert(
+            address(letter),
+            Disk {
+                open_segments: 0,
+                free_bytes: Some(0),
+                ..disk('b')
+            },
+        );
         self
     }
 
@@ -138,7 +200,9 @@ impl TestCluster {
 
     /// The stop of this node was approved a moment ago.
     fn stop_approved(mut self, letter: char) -> TestCluster {
-        self.0.approved_stops.insert(address(letter), Duration::from_secs(3));
+        self.0
+            .approved_stops
+            .insert(address(letter), Duration::from_secs(3));
         self
     }
 

@@ -5,7 +5,11 @@ use proptest::sample::Index;
 
 use super::*;
 
-const FAILURES: [PeerFailure; 3] = [PeerFailure::Timeout, PeerFailure::Refused, PeerFailure::TlsUntrusted];
+const FAILURES: [PeerFailure; 3] = [
+    PeerFailure::Timeout,
+    PeerFailure::Refused,
+    PeerFailure::TlsUntrusted,
+];
 
 /// One thing that is broken.
 #[derive(Clone, Debug)]
@@ -47,19 +51,27 @@ fn breakage() -> impl Strategy<Value = Breakage> {
 /// Up to nine members. The first ones are voters, and one of them is the leader.
 fn cluster() -> impl Strategy<Value = TestCluster> {
     let roles = (1..=5_usize, 0..=2_usize, 0..=2_usize);
-    (roles, any::<Index>(), prop::collection::vec(breakage(), 0..5)).prop_map(
-        |((voters, standbys, spares), leader, breakages)| {
+    (
+        roles,
+        any::<Index>(),
+        prop::collection::vec(breakage(), 0..5),
+    )
+        .prop_map(|((voters, standbys, spares), leader, breakages)| {
             let letters = "abcdefghi";
             let (voters_end, standbys_end) = (voters, voters + standbys);
             let all = standbys_end + spares;
-            let members =
-                members(&letters[..voters_end], &letters[voters_end..standbys_end], &letters[standbys_end..all]);
+            let members = members(
+                &letters[..voters_end],
+                &letters[voters_end..standbys_end],
+                &letters[standbys_end..all],
+            );
             let leader = letters.as_bytes()[leader.index(voters)] as char;
             breakages
                 .iter()
-                .fold(TestCluster::new(members, leader), |cluster, breakage| cluster.broken(breakage, &letters[..all]))
-        },
-    )
+                .fold(TestCluster::new(members, leader), |cluster, breakage| {
+                    cluster.broken(breakage, &letters[..all])
+                })
+        })
 }
 
 impl std::fmt::Debug for TestCluster {
@@ -73,10 +85,17 @@ impl TestCluster {
         let letter = |index: &Index| letters.as_bytes()[index.index(letters.len())] as char;
         match breakage {
             Breakage::Down(one, why) => return self.down(&letter(one).to_string(), FAILURES[*why]),
-            Breakage::NotReachableHere(one) => self.peer(letter(one)).answer = Err(PeerFailure::Timeout),
+            Breakage::NotReachableHere(one) => {
+                self.peer(letter(one)).answer = Err(PeerFailure::Timeout)
+            }
             Breakage::BrokenLink(one, other) => {
                 let (one, other) = (address(letter(one)), address(letter(other)));
-                for report in self.0.reachability.iter_mut().filter(|report| report.observer == one) {
+                for report in self
+                    .0
+                    .reachability
+                    .iter_mut()
+                    .filter(|report| report.observer == one)
+                {
                     report.up.insert(other.clone(), false);
                 }
             }
@@ -84,23 +103,38 @@ impl TestCluster {
             // A leader has every committed entry, or it would not have been elected.
             Breakage::Lagging(one, _) if self.peer(letter(one)).claims_to_lead() => {}
             Breakage::Lagging(one, by) => {
-                self.0.disks.entry(address(letter(one))).and_modify(|disk| disk.last_index = INDEX - by);
+                self.0
+                    .disks
+                    .entry(address(letter(one)))
+                    .and_modify(|disk| disk.last_index = INDEX - by);
             }
             Breakage::LogStalled(one) => {
-                self.0.disks.entry(address(letter(one))).and_modify(|disk| disk.log_stalled = true);
+                self.0
+                    .disks
+                    .entry(address(letter(one)))
+                    .and_modify(|disk| disk.log_stalled = true);
             }
-            Breakage::DiskUnknown(one) => self.0.disks.retain(|known, _| *known != address(letter(one))),
+            Breakage::DiskUnknown(one) => self
+                .0
+                .disks
+                .retain(|known, _| *known != address(letter(one))),
             Breakage::NotFollowing(one) => {
                 if let Ok(answer) = &mut self.peer(letter(one)).answer {
                     answer.leader = None;
                 }
             }
             Breakage::NotSeenInSync(one) => {
-                self.0.disks.entry(address(letter(one))).and_modify(|disk| disk.in_sync_with = None);
+                self.0
+                    .disks
+                    .entry(address(letter(one)))
+                    .and_modify(|disk| disk.in_sync_with = None);
             }
             Breakage::StaysBehind(one) if self.peer(letter(one)).claims_to_lead() => {}
             Breakage::StaysBehind(one) => {
-                self.0.disks.entry(address(letter(one))).and_modify(|disk| disk.stays_behind = true);
+                self.0
+                    .disks
+                    .entry(address(letter(one)))
+                    .and_modify(|disk| disk.stays_behind = true);
             }
             Breakage::StopApproved(one) => return self.stop_approved(letter(one)),
             Breakage::NoLeader => return self.led_by(None),
@@ -137,7 +171,10 @@ impl TestCluster {
 
 /// The nodes that may be stopped.
 fn safe_nodes(status: &ClusterStatus) -> Vec<String> {
-    let safe = status.advice.iter().filter(|advice| advice.safe_to_stop == SafeToStop::Yes);
+    let safe = status
+        .advice
+        .iter()
+        .filter(|advice| advice.safe_to_stop == SafeToStop::Yes);
     safe.map(|advice| advice.member.address.clone()).collect()
 }
 

@@ -6,8 +6,8 @@ use super::*;
 struct Expected {
     authority: Authority,
     voters: usize,
-    /// Voters online, voters effective, margin, tolerable failures, tolerable sequential failures; `None` if they are
-    /// unknown.
+    /// Voters online, voters effective, margin, tolerable failures, tolerable sequential failures;
+    /// `None` if they are unknown.
     redundancy: Option<(usize, usize, i64, usize, usize)>,
     reason: HaReason,
     advice: &'static str,
@@ -18,14 +18,31 @@ fn check(name: &str, cluster: &TestCluster, expected: &Expected) {
     let status = cluster.status();
     let redundancy = status.redundancy.map(|one| {
         let sequential = one.failures_tolerable_sequential;
-        (one.voters_online, one.voters_effective, one.margin, one.failures_tolerable, sequential)
+        (
+            one.voters_online,
+            one.voters_effective,
+            one.margin,
+            one.failures_tolerable,
+            sequential,
+        )
     });
-    assert_eq!(status.view.authority, expected.authority, "{name}: authority");
+    assert_eq!(
+        status.view.authority, expected.authority,
+        "{name}: authority"
+    );
     assert_eq!(status.voters.len(), expected.voters, "{name}: voters");
     assert_eq!(redundancy, expected.redundancy, "{name}: redundancy");
     assert_eq!(status.ha_reason, expected.reason, "{name}: reason");
-    assert_eq!(advice(&status), expected.advice, "{name}: {:#?}", status.advice);
-    assert_eq!(status.safe_to_change, expected.safe_to_change, "{name}: safe to change");
+    assert_eq!(
+        advice(&status),
+        expected.advice,
+        "{name}: {:#?}",
+        status.advice
+    );
+    assert_eq!(
+        status.safe_to_change, expected.safe_to_change,
+        "{name}: safe to change"
+    );
 }
 
 macro_rules! states {
@@ -58,7 +75,8 @@ states! {
     even_voters: TestCluster::new(members("abcd", "", ""), 'a')
         => Leader, 4, Some((4, 4, 1, 1, 2)), Ok, "a+ b+ c+ d+", Some(true);
 
-    // The member list keeps all three voters, so `microk8s status` still says "high-availability: yes".
+    // The member list keeps all three voters, so `microk8s status` still says "high-availability:
+    // yes".
     a_voter_down_without_standby: TestCluster::three().down("c", Refused)
         => Leader, 3, Some((2, 2, 0, 0, 0)), VoterOffline, "a- b- c+", Some(false);
     a_voter_down_with_standby: TestCluster::new(members("abc", "d", ""), 'a').down("c", Timeout)
@@ -68,7 +86,8 @@ states! {
         => Leader, 4, Some((3, 3, 0, 0, 1)), VoterOffline, "a- b- c+ d-", Some(false);
     a_voter_down_and_one_of_two_may_be_promoted: TestCluster::new(members("abc", "d", "e"), 'a').down("c", Timeout)
         => Leader, 3, Some((2, 2, 0, 0, 2)), VoterOffline, "a- b- c+ d? e?", Some(false);
-    // The leader demotes a voter that answers before the one that is down. Then three of four are needed.
+    // The leader demotes a voter that answers before the one that is down. Then three of four are
+    // needed.
     five_voters_and_one_down: TestCluster::new(members("abcde", "", ""), 'a').down("c", Refused)
         => Leader, 5, Some((4, 4, 1, 1, 2)), Ok, "a? b? c+ d? e?", Some(false);
     // The leader does not know of the full disk, and may keep that voter as one of three.
@@ -136,7 +155,10 @@ fn a_voter_far_behind_does_not_count() {
 fn a_stopped_voter_is_offline_and_not_lagging() {
     let cluster = TestCluster::three().down("c", Refused).full_disk('c');
     let status = cluster.status();
-    assert_eq!((status.ha_reason, advice(&status).as_str()), (HaReason::VoterOffline, "a- b- c+"));
+    assert_eq!(
+        (status.ha_reason, advice(&status).as_str()),
+        (HaReason::VoterOffline, "a- b- c+")
+    );
 }
 
 /// If all others are equally far behind, only the leader's log shows it.
@@ -144,21 +166,33 @@ fn a_stopped_voter_is_offline_and_not_lagging() {
 fn logs_are_compared_with_the_leaders_log() {
     let mut cluster = TestCluster::three();
     for letter in ['a', 'c'] {
-        cluster.0.disks.get_mut(&address(letter)).unwrap().last_index = INDEX - 2000;
+        cluster
+            .0
+            .disks
+            .get_mut(&address(letter))
+            .unwrap()
+            .last_index = INDEX - 2000;
     }
     assert_eq!(advice(&cluster.status()), "a- b- c-");
     cluster.0.disks.remove(&address('b'));
     assert_eq!(advice(&cluster.status()), "a? b? c?");
 }
 
-/// If the link is blocked in one direction, the peer's log stalls long before its lag reaches the limit.
+/// If the link is blocked in one direction, the peer's log stalls long before its lag reaches the
+/// limit.
 #[test]
 fn no_stop_is_safe_while_a_log_is_stalled() {
     let mut cluster = TestCluster::three();
     let lagging = cluster.0.disks.get_mut(&address('c')).unwrap();
     (lagging.last_index, lagging.log_stalled) = (INDEX - 81, true);
     let status = cluster.status();
-    assert_eq!((status.redundancy.unwrap().voters_effective, advice(&status).as_str()), (3, "a? b? c+"));
+    assert_eq!(
+        (
+            status.redundancy.unwrap().voters_effective,
+            advice(&status).as_str()
+        ),
+        (3, "a? b? c+")
+    );
 }
 
 /// Free space alone is not enough.
@@ -176,7 +210,11 @@ fn no_stop_is_safe_while_a_voter_was_not_seen_in_sync() {
         let mut cluster = TestCluster::three();
         cluster.disk('c').in_sync_with = in_sync_with;
         let status = cluster.status();
-        assert_eq!((status.ha(), advice(&status).as_str()), (Some(true), "a? b? c+"), "{in_sync_with:?}");
+        assert_eq!(
+            (status.ha(), advice(&status).as_str()),
+            (Some(true), "a? b? c+"),
+            "{in_sync_with:?}"
+        );
     }
 }
 
@@ -184,12 +222,25 @@ fn no_stop_is_safe_while_a_voter_was_not_seen_in_sync() {
 #[test]
 fn a_voter_that_stays_behind_does_not_count() {
     let mut cluster = TestCluster::three();
-    (cluster.disk('c').in_sync_with, cluster.disk('c').stays_behind) = (None, true);
+    (
+        cluster.disk('c').in_sync_with,
+        cluster.disk('c').stays_behind,
+    ) = (None, true);
     let status = cluster.status();
-    assert_eq!((status.ha(), status.redundancy.unwrap().margin), (Some(false), 0));
-    assert_eq!((status.ha_reason, advice(&status).as_str()), (HaReason::VoterLagging, "a? b? c+"));
+    assert_eq!(
+        (status.ha(), status.redundancy.unwrap().margin),
+        (Some(false), 0)
+    );
+    assert_eq!(
+        (status.ha_reason, advice(&status).as_str()),
+        (HaReason::VoterLagging, "a? b? c+")
+    );
     let status = cluster.down("a", Refused).status();
-    assert_eq!(status.redundancy.unwrap().margin, -1, "nothing commits, although two voters answer");
+    assert_eq!(
+        status.redundancy.unwrap().margin,
+        -1,
+        "nothing commits, although two voters answer"
+    );
     assert_eq!(
         status.advice[2].sentence,
         "No, the cluster accepts no writes as it is: c follows the leader but never has its last write, restart MicroK8s on c."
@@ -201,9 +252,14 @@ fn a_voter_that_stays_behind_does_not_count() {
 fn an_approved_stop_counts_as_a_stop() {
     let cluster = TestCluster::three().stop_approved('a');
     let status = cluster.status();
-    assert_eq!((advice(&status).as_str(), status.safe_to_change), ("a+ b? c?", None));
+    assert_eq!(
+        (advice(&status).as_str(), status.safe_to_change),
+        ("a+ b? c?", None)
+    );
     assert!(
-        status.advice[1].sentence.contains("a may be stopping, its stop was approved 3 s ago"),
+        status.advice[1]
+            .sentence
+            .contains("a may be stopping, its stop was approved 3 s ago"),
         "{:?}",
         status.advice[1]
     );
@@ -211,7 +267,10 @@ fn an_approved_stop_counts_as_a_stop() {
     let cluster = TestCluster::new(members("abc", "d", ""), 'a').stop_approved('d');
     assert_eq!(advice(&cluster.status()), "a? b? c? d+");
     // The stop of a node that is not a member does not matter.
-    assert_eq!(advice(&TestCluster::three().stop_approved('x').status()), "a+ b+ c+");
+    assert_eq!(
+        advice(&TestCluster::three().stop_approved('x').status()),
+        "a+ b+ c+"
+    );
 }
 
 #[test]
@@ -223,7 +282,9 @@ fn a_peer_that_only_this_node_cannot_reach_is_unknown() {
     assert_eq!(status.redundancy.unwrap().margin, 0);
     assert_eq!(advice(&status), "a? b? c+");
     assert!(
-        status.advice[0].sentence.contains("c responds to b but not to this node"),
+        status.advice[0]
+            .sentence
+            .contains("c responds to b but not to this node"),
         "{}",
         status.advice[0].sentence
     );
@@ -232,12 +293,23 @@ fn a_peer_that_only_this_node_cannot_reach_is_unknown() {
 #[test]
 fn a_broken_link_between_others_is_reported_by_their_exporters() {
     let mut cluster = TestCluster::three();
-    let report = cluster.0.reachability.iter_mut().find(|report| report.observer == address('c')).unwrap();
+    let report = cluster
+        .0
+        .reachability
+        .iter_mut()
+        .find(|report| report.observer == address('c'))
+        .unwrap();
     report.up.insert(address('b'), false);
     let status = cluster.status();
     // Without a, b and c must agree, and c does not reach b.
     assert_eq!(advice(&status), "a? b+ c+");
-    assert!(status.advice[0].sentence.contains("b does not respond to c"), "{}", status.advice[0].sentence);
+    assert!(
+        status.advice[0]
+            .sentence
+            .contains("b does not respond to c"),
+        "{}",
+        status.advice[0].sentence
+    );
 }
 
 #[test]
@@ -251,23 +323,53 @@ fn no_stop_is_safe_while_a_voter_does_not_follow_the_leader() {
 #[test]
 fn a_removed_member_that_still_runs_may_be_stopped() {
     let mut cluster = TestCluster::three();
-    let stale = PeerAnswer { leader: None, members: members("abcx", "", ""), failure_domain: Some(1) };
-    cluster.0.peers.push(Peer { address: address('x'), answer: Ok(stale) });
+    let stale = PeerAnswer {
+        leader: None,
+        members: members("abcx", "", ""),
+        failure_domain: Some(1),
+    };
+    cluster.0.peers.push(Peer {
+        address: address('x'),
+        answer: Ok(stale),
+    });
     let status = cluster.status();
     assert_eq!(advice(&status), "a+ b+ c+ x+");
-    assert_eq!(status.view.compare_members(cluster.peer('x')), Some(cluster_view::Comparison::NotMember));
-    assert!(status.advice[3].sentence.contains("it is not a member"), "{}", status.advice[3].sentence);
+    assert_eq!(
+        status.view.compare_members(cluster.peer('x')),
+        Some(cluster_view::Comparison::NotMember)
+    );
+    assert!(
+        status.advice[3].sentence.contains("it is not a member"),
+        "{}",
+        status.advice[3].sentence
+    );
 }
 
 /// On a node that was removed, its own member list is older than the leader's.
 #[test]
 fn the_leaders_member_list_is_used_instead_of_our_own() {
     let mut cluster = TestCluster::new(members("bcd", "", ""), 'b');
-    let stale = PeerAnswer { leader: None, members: members("abcd", "", ""), failure_domain: Some(1) };
-    cluster.0.peers.insert(0, Peer { address: address('a'), answer: Ok(stale) });
+    let stale = PeerAnswer {
+        leader: None,
+        members: members("abcd", "", ""),
+        failure_domain: Some(1),
+    };
+    cluster.0.peers.insert(
+        0,
+        Peer {
+            address: address('a'),
+            answer: Ok(stale),
+        },
+    );
     let status = cluster.status();
-    assert_eq!((status.view.authority, status.voters.len()), (Authority::Leader, 3));
-    assert_eq!(status.view.compare_members(cluster.peer('a')), Some(cluster_view::Comparison::NotMember));
+    assert_eq!(
+        (status.view.authority, status.voters.len()),
+        (Authority::Leader, 3)
+    );
+    assert_eq!(
+        status.view.compare_members(cluster.peer('a')),
+        Some(cluster_view::Comparison::NotMember)
+    );
 }
 
 /// It was added as a spare, but never started.
@@ -275,8 +377,14 @@ fn the_leaders_member_list_is_used_instead_of_our_own() {
 fn a_member_that_never_ran_is_a_missing_standby() {
     let cluster = TestCluster::new(members("abc", "", "g"), 'a').down("g", Timeout);
     let status = cluster.status();
-    assert_eq!((status.members_online, status.ha_reason), (Some([3, 0, 0]), HaReason::Ok));
-    assert_eq!((status.standby_shortage(), advice(&status).as_str()), (Some(1), "a+ b+ c+ g+"));
+    assert_eq!(
+        (status.members_online, status.ha_reason),
+        (Some([3, 0, 0]), HaReason::Ok)
+    );
+    assert_eq!(
+        (status.standby_shortage(), advice(&status).as_str()),
+        (Some(1), "a+ b+ c+ g+")
+    );
 }
 
 #[test]
@@ -285,9 +393,18 @@ fn an_old_member_list_is_stale_on_a_spare_and_a_difference_on_a_voter() {
     cluster.answer('e').members = members("ab", "", "e");
     cluster.answer('d').members = members("ab", "d", "");
     let view = cluster.status().view;
-    assert_eq!(view.compare_members(cluster.peer('e')), Some(cluster_view::Comparison::Stale));
-    assert_eq!(view.compare_members(cluster.peer('d')), Some(cluster_view::Comparison::Differs));
-    assert_eq!(view.compare_members(cluster.peer('c')), Some(cluster_view::Comparison::Same));
+    assert_eq!(
+        view.compare_members(cluster.peer('e')),
+        Some(cluster_view::Comparison::Stale)
+    );
+    assert_eq!(
+        view.compare_members(cluster.peer('d')),
+        Some(cluster_view::Comparison::Differs)
+    );
+    assert_eq!(
+        view.compare_members(cluster.peer('c')),
+        Some(cluster_view::Comparison::Same)
+    );
 }
 
 #[test]
@@ -301,12 +418,22 @@ fn without_a_leader_the_list_of_most_voters_counts_then_of_standbys_then_the_fil
 
     let cluster = TestCluster::new(members("abc", "", "e"), 'a').down("abc", Timeout);
     let status = cluster.status();
-    assert_eq!((status.view.authority, advice(&status).as_str()), (Authority::File, "a? b? c? e?"));
+    assert_eq!(
+        (status.view.authority, advice(&status).as_str()),
+        (Authority::File, "a? b? c? e?")
+    );
 
     let mut nobody = TestCluster::three().down("abc", Timeout);
     nobody.0.cluster_yaml = None;
     let status = nobody.status();
-    assert_eq!((status.view.authority, status.redundancy, status.advice.len()), (Authority::None, None, 0));
+    assert_eq!(
+        (
+            status.view.authority,
+            status.redundancy,
+            status.advice.len()
+        ),
+        (Authority::None, None, 0)
+    );
     assert_eq!(status.ha_reason, HaReason::Unreachable);
 }
 
@@ -314,15 +441,31 @@ fn without_a_leader_the_list_of_most_voters_counts_then_of_standbys_then_the_fil
 #[test]
 fn of_two_claimed_leaders_the_one_with_a_quorum_leads() {
     let mut cluster = TestCluster::three();
-    cluster.answer('a').leader = Some(Leader { id: u64::from('a'), address: address('a') });
+    cluster.answer('a').leader = Some(Leader {
+        id: u64::from('a'),
+        address: address('a'),
+    });
     let status = cluster.status();
     assert_eq!(status.view.leaders_claimed.len(), 2);
-    assert_eq!(status.view.leader.as_ref().map(|leader| leader.address.clone()), Some(address('b')));
+    assert_eq!(
+        status
+            .view
+            .leader
+            .as_ref()
+            .map(|leader| leader.address.clone()),
+        Some(address('b'))
+    );
     assert_eq!(advice(&status), "a+ b? c?");
 
     cluster.answer('c').leader = None;
     let status = cluster.status();
-    assert_eq!((status.view.leader, status.redundancy.unwrap().failures_tolerable), (None, 0));
+    assert_eq!(
+        (
+            status.view.leader,
+            status.redundancy.unwrap().failures_tolerable
+        ),
+        (None, 0)
+    );
 }
 
 #[test]
@@ -330,8 +473,14 @@ fn without_probes_there_is_no_redundancy() {
     let mut cluster = TestCluster::three();
     cluster.0.peers.clear();
     let status = cluster.status();
-    assert_eq!((status.view.authority, status.redundancy, status.ha()), (Authority::File, None, None));
-    assert_eq!((status.ha_reason, status.ha_reported()), (HaReason::Unreachable, true));
+    assert_eq!(
+        (status.view.authority, status.redundancy, status.ha()),
+        (Authority::File, None, None)
+    );
+    assert_eq!(
+        (status.ha_reason, status.ha_reported()),
+        (HaReason::Unreachable, true)
+    );
 }
 
 #[test]
@@ -344,19 +493,35 @@ fn this_nodes_lock_files_are_the_first_reason() {
     assert_eq!(reason(&[Lock::HaCluster]), HaReason::VoterOffline);
     assert_eq!(reason(&[]), HaReason::AddonDisabled);
     assert_eq!(reason(&[Lock::HaCluster, Lock::Stopped]), HaReason::Stopped);
-    assert_eq!(reason(&[Lock::HaCluster, Lock::LowMemory]), HaReason::LowMemoryGuard);
+    assert_eq!(
+        reason(&[Lock::HaCluster, Lock::LowMemory]),
+        HaReason::LowMemoryGuard
+    );
     assert_eq!(reason(&[Lock::Clustered]), HaReason::Worker);
     let mut healthy = TestCluster::three();
     healthy.0.local.locks = Some(BTreeSet::from([Lock::Stopped]));
-    assert_eq!(healthy.status().ha_reason, HaReason::Ok, "the others are healthy");
+    assert_eq!(
+        healthy.status().ha_reason,
+        HaReason::Ok,
+        "the others are healthy"
+    );
 }
 
 #[test]
 fn failure_domains_are_those_of_the_voters() {
     let mut cluster = TestCluster::three();
-    assert_eq!(cluster.status().failure_domains.unwrap().loss_tolerable, None);
+    assert_eq!(
+        cluster.status().failure_domains.unwrap().loss_tolerable,
+        None
+    );
     cluster.answer('c').failure_domain = Some(2);
-    assert_eq!(cluster.status().failure_domains.unwrap().loss_tolerable, Some(false));
+    assert_eq!(
+        cluster.status().failure_domains.unwrap().loss_tolerable,
+        Some(false)
+    );
     cluster.answer('b').failure_domain = Some(3);
-    assert_eq!(cluster.status().failure_domains.unwrap().loss_tolerable, Some(true));
+    assert_eq!(
+        cluster.status().failure_domains.unwrap().loss_tolerable,
+        Some(true)
+    );
 }

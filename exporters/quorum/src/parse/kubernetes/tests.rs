@@ -17,12 +17,24 @@ fn a_node_is_read_and_one_without_a_status_is_not_ready() {
         addresses: vec!["10.0.0.1".parse().unwrap()],
         is_ready: true,
         since: Some(1_704_067_200),
-        version: Some(Version { minor: 31, patch: 5 }),
+        version: Some(Version {
+            minor: 31,
+            patch: 5,
+        }),
         boot_id: "b1".into(),
         control_plane_labels: vec![MICROK8S_CONTROL_PLANE],
         worker_labels: vec![ROLE],
     };
-    assert_eq!(nodes(LIST.as_bytes()).unwrap(), [first, Node { name: "pi-2".into(), ..Node::default() }]);
+    assert_eq!(
+        nodes(LIST.as_bytes()).unwrap(),
+        [
+            first,
+            Node {
+                name: "pi-2".into(),
+                ..Node::default()
+            }
+        ]
+    );
     assert!(!nodes(LIST.replace("True", "Unknown").as_bytes()).unwrap()[0].is_ready);
 }
 
@@ -34,8 +46,19 @@ fn another_object_or_an_invalid_name_is_no_list_of_nodes() {
 
 #[test]
 fn versions_have_suffixes_and_are_ordered_as_numbers() {
-    let read = ["v1.32.3", "v1.32.0-rc.1", "v1.9.11+k3s1", "v2.0.0", "v1.32", ""];
-    let read = read.map(|text| Version::parse(text).map(|version| version.to_string()).unwrap_or_default());
+    let read = [
+        "v1.32.3",
+        "v1.32.0-rc.1",
+        "v1.9.11+k3s1",
+        "v2.0.0",
+        "v1.32",
+        "",
+    ];
+    let read = read.map(|text| {
+        Version::parse(text)
+            .map(|version| version.to_string())
+            .unwrap_or_default()
+    });
     assert_eq!(read, ["v1.32.3", "v1.32.0", "v1.9.11", "", "", ""]);
     assert!(Version::parse("v1.9.11") < Version::parse("v1.32.3"));
 }
@@ -43,8 +66,14 @@ fn versions_have_suffixes_and_are_ordered_as_numbers() {
 #[test]
 fn the_api_server_is_on_loopback_unless_it_is_bound_elsewhere() {
     for (arguments, address) in [
-        ("--secure-port=16443\n# --bind-address=10.0.0.1\n", "127.0.0.1:16443"),
-        ("--secure-port 443\n--bind-address=\"10.0.0.1\"\n", "10.0.0.1:443"),
+        (
+            "--secure-port=16443\n# --bind-address=10.0.0.1\n",
+            "127.0.0.1:16443",
+        ),
+        (
+            "--secure-port 443\n--bind-address=\"10.0.0.1\"\n",
+            "10.0.0.1:443",
+        ),
         ("--bind-address=::\n", "127.0.0.1:6443"),
     ] {
         assert_eq!(api_address(arguments).to_string(), address);
@@ -53,8 +82,14 @@ fn the_api_server_is_on_loopback_unless_it_is_bound_elsewhere() {
 
 #[test]
 fn a_failed_check_of_the_datastore_is_told_from_others() {
-    assert_eq!(unready(b"[+]ping ok\n[-]etcd failed: reason withheld\n"), ApiFault::NoDatastore);
-    assert_eq!(unready(b"[+]etcd ok\n[-]informer-sync failed: reason withheld\n"), ApiFault::NotReady);
+    assert_eq!(
+        unready(b"[+]ping ok\n[-]etcd failed: reason withheld\n"),
+        ApiFault::NoDatastore
+    );
+    assert_eq!(
+        unready(b"[+]etcd ok\n[-]informer-sync failed: reason withheld\n"),
+        ApiFault::NotReady
+    );
 }
 
 proptest! {

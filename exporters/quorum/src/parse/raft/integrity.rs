@@ -1,5 +1,5 @@
-//! Reads a whole file as dqlite does at its start, with all checksums and without keeping its content. The formats are those of
-//! dqlite `src/raft/uv_segment.c` and `uv_snapshot.c`.
+//! Reads a whole file as dqlite does at its start, with all checksums and without keeping its
+//! content. The formats are those of dqlite `src/raft/uv_segment.c` and `uv_snapshot.c`.
 
 use std::io::{self, BufRead, Read};
 
@@ -22,7 +22,8 @@ pub enum Damage {
 /// Checks a segment. `expected` is the number of entries that the name of a closed one gives.
 ///
 /// # Errors
-/// The first [`Damage`]. As in dqlite, the zeros after the last batch of an open segment count as corrupt.
+/// The first [`Damage`]. As in dqlite, the zeros after the last batch of an open segment count as
+/// corrupt.
 pub fn segment(mut file: impl BufRead, expected: Option<u64>) -> Result<(), Damage> {
     require(!is_at_end(&mut file)? && u64::from_le_bytes(bytes(&mut file)?) == FORMAT)?;
     let mut entries = batch(&mut file)?;
@@ -57,21 +58,28 @@ pub fn snapshot(mut file: impl BufRead) -> Result<(), Damage> {
     if !head.starts_with(&LZ4_MAGIC) {
         return Ok(());
     }
-    // The decoder accepts a file without its end mark, and dqlite does not. In its place, these bytes are an error.
+    // The decoder accepts a file without its end mark, and dqlite does not. In its place, these
+    // bytes are an error.
     let frame = head.as_slice().chain(file).chain(io::repeat(0xff));
     // One byte more is asked for, so that the decoder gets to the checksum.
     let mut database = FrameDecoder::new(frame).take(length.saturating_add(1));
     require(io::copy(&mut database, &mut io::sink()).is_ok_and(|found| found == length))
 }
 
-/// Checks the file `.meta` of a snapshot: format, checksum, index and length of the member list (each u64), then that list.
+/// Checks the file `.meta` of a snapshot: format, checksum, index and length of the member list
+/// (each u64), then that list.
 ///
 /// # Errors
 /// The first [`Damage`].
 pub fn snapshot_meta(mut file: impl BufRead) -> Result<(), Damage> {
     require(u64::from_le_bytes(bytes(&mut file)?) == FORMAT)?;
-    let [expected, index, length]: [[u8; 8]; 3] = [bytes(&mut file)?, bytes(&mut file)?, bytes(&mut file)?];
-    let sum = checksum_of_next(&mut file, checksum(checksum(0, &index), &length), u64::from_le_bytes(length))?;
+    let [expected, index, length]: [[u8; 8]; 3] =
+        [bytes(&mut file)?, bytes(&mut file)?, bytes(&mut file)?];
+    let sum = checksum_of_next(
+        &mut file,
+        checksum(checksum(0, &index), &length),
+        u64::from_le_bytes(length),
+    )?;
     require(expected.starts_with(&sum.to_le_bytes()))
 }
 
@@ -79,7 +87,11 @@ pub fn snapshot_meta(mut file: impl BufRead) -> Result<(), Damage> {
 fn checksum_of_next(file: &mut impl BufRead, mut sum: u32, length: u64) -> Result<u32, Damage> {
     let mut rest = file.take(length);
     while rest.limit() > 0 {
-        let part = rest.fill_buf().ok().filter(|part| !part.is_empty()).ok_or(Damage::CutShort)?;
+        let part = rest
+            .fill_buf()
+            .ok()
+            .filter(|part| !part.is_empty())
+            .ok_or(Damage::CutShort)?;
         let count = part.len();
         sum = checksum(sum, part);
         rest.consume(count);
@@ -94,11 +106,17 @@ fn bytes<const N: usize>(file: &mut impl Read) -> Result<[u8; N], Damage> {
 }
 
 fn is_at_end(file: &mut impl BufRead) -> Result<bool, Damage> {
-    file.fill_buf().map(<[u8]>::is_empty).or(Err(Damage::CutShort))
+    file.fill_buf()
+        .map(<[u8]>::is_empty)
+        .or(Err(Damage::CutShort))
 }
 
 fn require(is_right: bool) -> Result<(), Damage> {
-    if is_right { Ok(()) } else { Err(Damage::Corrupt) }
+    if is_right {
+        Ok(())
+    } else {
+        Err(Damage::Corrupt)
+    }
 }
 
 #[cfg(test)]
@@ -121,7 +139,10 @@ mod tests {
         let whole = testing::segment(&[&[(1, 24), (1, 8)], &[(2, 40)]]);
         assert_eq!(segment(&whole[..], Some(3)), Ok(()));
         for place in 0..whole.len() {
-            assert!(segment(&flipped(&whole, place)[..], Some(3)).is_err(), "{place}");
+            assert!(
+                segment(&flipped(&whole, place)[..], Some(3)).is_err(),
+                "{place}"
+            );
             assert!(segment(&whole[..place], Some(3)).is_err(), "{place}");
         }
     }
@@ -139,8 +160,11 @@ mod tests {
 
     #[test]
     fn every_changed_or_missing_byte_of_a_compressed_snapshot_is_found() {
-        // The header has a checksum of one byte, so with some lengths a changed header is valid too.
-        let info = FrameInfo::new().content_size(Some(180)).content_checksum(true);
+        // The header has a checksum of one byte, so with some lengths a changed header is valid
+        // too.
+        let info = FrameInfo::new()
+            .content_size(Some(180))
+            .content_checksum(true);
         let mut encoder = FrameEncoder::with_frame_info(info, Vec::new());
         encoder.write_all(&(0..180).collect::<Vec<u8>>()).unwrap();
         let whole = encoder.finish().unwrap();

@@ -1,4 +1,5 @@
-//! The file names in dqlite's data folder, and what they say together: where the log ends, and which entries are missing.
+//! The file names in dqlite's data folder, and what they say together: where the log ends, and
+//! which entries are missing.
 
 /// The files of the data folder by kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,19 +44,23 @@ impl Listing {
         self.snapshots.last().copied()
     }
 
-    /// The last index that is not in an open segment. dqlite closes the open segment before it writes a snapshot, so
-    /// open segments continue after both.
+    /// The last index that is not in an open segment. dqlite closes the open segment before it
+    /// writes a snapshot, so open segments continue after both.
     #[must_use]
     pub fn settled(&self) -> u64 {
         let closed = self.closed.last().map_or(0, |(_, last)| *last);
         closed.max(self.snapshot().map_or(0, |snapshot| snapshot.index))
     }
 
-    /// The number of gaps: between two closed segments, or between the snapshot and the first of them.
+    /// The number of gaps: between two closed segments, or between the snapshot and the first of
+    /// them.
     #[must_use]
     pub fn gaps(&self) -> u64 {
         let in_snapshot = self.snapshot().map_or(0, |snapshot| snapshot.index);
-        let before = self.closed.first().is_some_and(|(first, _)| *first > in_snapshot.saturating_add(1));
+        let before = self
+            .closed
+            .first()
+            .is_some_and(|(first, _)| *first > in_snapshot.saturating_add(1));
         let between = self.closed.windows(2).filter(|pair| match pair {
             [(_, last), (first, _)] => last.checked_add(1) != Some(*first),
             _ => false,
@@ -64,8 +69,8 @@ impl Listing {
     }
 }
 
-/// A snapshot, by its name `snapshot-TERM-INDEX-TIMESTAMP`. The timestamp counts from the boot of the machine; the
-/// modification time of the file says when the snapshot was taken.
+/// A snapshot, by its name `snapshot-TERM-INDEX-TIMESTAMP`. The timestamp counts from the boot of
+/// the machine; the modification time of the file says when the snapshot was taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Snapshot {
     /// Term of its last entry.
@@ -100,7 +105,8 @@ pub enum Name {
     Other,
 }
 
-/// The kind of a file. Only names that dqlite itself writes are recognised, so numbers must have all their digits.
+/// The kind of a file. Only names that dqlite itself writes are recognised, so numbers must have
+/// all their digits.
 #[must_use]
 pub fn name(name: &str) -> Name {
     if matches!(name, "metadata1" | "metadata2") {
@@ -126,17 +132,31 @@ fn closed(name: &str) -> Option<Name> {
 }
 
 fn snapshot(rest: &str) -> Option<Name> {
-    let (rest, meta) = rest.strip_suffix(".meta").map_or((rest, false), |rest| (rest, true));
+    let (rest, meta) = rest
+        .strip_suffix(".meta")
+        .map_or((rest, false), |rest| (rest, true));
     let mut parts = rest.split('-').map(number);
-    let (term, index, timestamp, end) = (parts.next()??, parts.next()??, parts.next()??, parts.next());
-    let snapshot = Snapshot { term, index, timestamp };
-    let name = if meta { Name::SnapshotMeta(snapshot) } else { Name::Snapshot(snapshot) };
+    let (term, index, timestamp, end) =
+        (parts.next()??, parts.next()??, parts.next()??, parts.next());
+    let snapshot = Snapshot {
+        term,
+        index,
+        timestamp,
+    };
+    let name = if meta {
+        Name::SnapshotMeta(snapshot)
+    } else {
+        Name::Snapshot(snapshot)
+    };
     end.is_none().then_some(name)
 }
 
 /// A number of digits only: `parse` alone would accept a plus sign.
 fn number(digits: &str) -> Option<u64> {
-    digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse().ok())?
+    digits
+        .bytes()
+        .all(|byte| byte.is_ascii_digit())
+        .then(|| digits.parse().ok())?
 }
 
 #[cfg(test)]
@@ -150,14 +170,28 @@ mod tests {
     }
 
     fn listing(closed_segments: &[(u64, u64)], others: &[&str]) -> Listing {
-        let names: Vec<_> = closed_segments.iter().map(|(first, last)| closed(*first, *last)).collect();
-        Listing::of(names.iter().map(String::as_str).chain(others.iter().copied()))
+        let names: Vec<_> = closed_segments
+            .iter()
+            .map(|(first, last)| closed(*first, *last))
+            .collect();
+        Listing::of(
+            names
+                .iter()
+                .map(String::as_str)
+                .chain(others.iter().copied()),
+        )
     }
 
     #[test]
     fn a_complete_log_has_no_gap() {
-        let whole = listing(&[(301, 400), (1, 1), (2, 300)], &["open-2", "open-1", "metadata1", "cluster.key"]);
-        assert_eq!((whole.gaps(), whole.settled(), whole.open.as_slice()), (0, 400, [1, 2].as_slice()));
+        let whole = listing(
+            &[(301, 400), (1, 1), (2, 300)],
+            &["open-2", "open-1", "metadata1", "cluster.key"],
+        );
+        assert_eq!(
+            (whole.gaps(), whole.settled(), whole.open.as_slice()),
+            (0, 400, [1, 2].as_slice())
+        );
         assert_eq!(listing(&[], &[]).gaps(), 0);
         assert_eq!(listing(&[], &[]).settled(), 0);
     }
@@ -172,10 +206,22 @@ mod tests {
 
     #[test]
     fn entries_in_a_snapshot_are_not_missing() {
-        let files = ["snapshot-1-100-5", "snapshot-1-100-5.meta", "snapshot-2-300-9", "snapshot-2-300-9.meta"];
+        let files = [
+            "snapshot-1-100-5",
+            "snapshot-1-100-5.meta",
+            "snapshot-2-300-9",
+            "snapshot-2-300-9.meta",
+        ];
         let truncated = listing(&[(101, 250), (251, 320)], &files);
         assert_eq!((truncated.gaps(), truncated.settled()), (0, 320));
-        assert_eq!(truncated.snapshot(), Some(Snapshot { term: 2, index: 300, timestamp: 9 }));
+        assert_eq!(
+            truncated.snapshot(),
+            Some(Snapshot {
+                term: 2,
+                index: 300,
+                timestamp: 9
+            })
+        );
         // A snapshot that was installed from the leader replaces the whole log.
         assert_eq!(listing(&[], &files).settled(), 300);
         assert_eq!(listing(&[(302, 310)], &files).gaps(), 1);
@@ -200,11 +246,27 @@ mod tests {
 
     #[test]
     fn names_that_dqlite_writes_are_recognised() {
-        let snapshot = Snapshot { term: 2, index: 1024, timestamp: 88_000 };
+        let snapshot = Snapshot {
+            term: 2,
+            index: 1024,
+            timestamp: 88_000,
+        };
         for (text, expected) in [
             ("metadata1", Name::Metadata),
-            ("0000000000000001-0000000000000512", Name::Closed { first: 1, last: 512 }),
-            ("10000000000000000-10000000000000001", Name::Closed { first: 10u64.pow(16), last: 10u64.pow(16) + 1 }),
+            (
+                "0000000000000001-0000000000000512",
+                Name::Closed {
+                    first: 1,
+                    last: 512,
+                },
+            ),
+            (
+                "10000000000000000-10000000000000001",
+                Name::Closed {
+                    first: 10u64.pow(16),
+                    last: 10u64.pow(16) + 1,
+                },
+            ),
             ("open-3", Name::Open(3)),
             ("snapshot-2-1024-88000", Name::Snapshot(snapshot)),
             ("snapshot-2-1024-88000.meta", Name::SnapshotMeta(snapshot)),

@@ -1,12 +1,13 @@
-//! Counts the entries of a segment by walking from batch to batch. The data of the entries is not read.
+//! Counts the entries of a segment by walking from batch to batch. The data of the entries is not
+//! read.
 //!
-//! A segment is the disk format (u64), then batches. A batch is a header: checksum of the header (u32), checksum of the
-//! data (u32), number of entries (u64), and for each entry its term (u64), type (u8), 3 unused bytes and size (u32);
-//! then the data. An open segment has its full size from the start and is filled with zeros, so the log ends where the
-//! zeros begin.
+//! A segment is the disk format (u64), then batches. A batch is a header: checksum of the header
+//! (u32), checksum of the data (u32), number of entries (u64), and for each entry its term (u64),
+//! type (u8), 3 unused bytes and size (u32); then the data. An open segment has its full size from
+//! the start and is filled with zeros, so the log ends where the zeros begin.
 //!
-//! dqlite may write the file during a walk. A header with a wrong checksum is the end for now; the next walk continues
-//! there.
+//! dqlite may write the file during a walk. A header with a wrong checksum is the end for now; the
+//! next walk continues there.
 
 use super::FORMAT;
 
@@ -26,7 +27,10 @@ impl ReadAt for &[u8] {
     type Error = std::convert::Infallible;
 
     fn read_at(&mut self, offset: u64, buffer: &mut [u8]) -> Result<usize, Self::Error> {
-        let rest = usize::try_from(offset).ok().and_then(|offset| self.get(offset..)).unwrap_or_default();
+        let rest = usize::try_from(offset)
+            .ok()
+            .and_then(|offset| self.get(offset..))
+            .unwrap_or_default();
         let count = rest.len().min(buffer.len());
         for (target, byte) in buffer.iter_mut().zip(rest) {
             *target = *byte;
@@ -46,7 +50,8 @@ pub struct Walk {
     pub end: End,
     /// The offset of the next batch.
     offset: u64,
-    /// The offset and the first bytes of the last batch. If they are still the same, the next walk can continue.
+    /// The offset and the first bytes of the last batch. If they are still the same, the next walk
+    /// can continue.
     last_batch: Option<(u64, [u8; PREAMBLE])>,
 }
 
@@ -77,7 +82,8 @@ const BATCHES_LIMIT: usize = 20_000;
 /// Bytes that are read at once: enough for the header of an ordinary batch.
 const WINDOW: usize = 1024;
 
-/// Walks over a segment. Continues an earlier walk if the file still has the batch at which that one ended.
+/// Walks over a segment. Continues an earlier walk if the file still has the batch at which that
+/// one ended.
 ///
 /// # Errors
 /// Those of the file.
@@ -91,10 +97,25 @@ pub fn walk<R: ReadAt>(file: &mut R, earlier: Option<Walk>) -> Result<Walk, R::E
         let read = file.read_at(0, &mut format)?;
         match u64::from_le_bytes(format) {
             FORMAT if read == format.len() => walk.offset = 8,
-            0 if read == format.len() => return Ok(Walk { end: End::Unwritten, ..walk }),
+            0 if read == format.len() => {
+                return Ok(Walk {
+                    end: End::Unwritten,
+                    ..walk
+                });
+            }
             0 => return Ok(walk),
-            _ if read < format.len() => return Ok(Walk { end: End::Incomplete, ..walk }),
-            other => return Ok(Walk { end: End::UnknownFormat(other), ..walk }),
+            _ if read < format.len() => {
+                return Ok(Walk {
+                    end: End::Incomplete,
+                    ..walk
+                });
+            }
+            other => {
+                return Ok(Walk {
+                    end: End::UnknownFormat(other),
+                    ..walk
+                });
+            }
         }
     }
     for _ in 0..BATCHES_LIMIT {
@@ -103,12 +124,17 @@ pub fn walk<R: ReadAt>(file: &mut R, earlier: Option<Walk>) -> Result<Walk, R::E
             Err(end) => return Ok(Walk { end, ..walk }),
         }
     }
-    Ok(Walk { end: End::LimitReached, ..walk })
+    Ok(Walk {
+        end: End::LimitReached,
+        ..walk
+    })
 }
 
 impl Walk {
     fn is_valid<R: ReadAt>(&self, file: &mut R) -> Result<bool, R::Error> {
-        let Some((offset, preamble)) = self.last_batch else { return Ok(false) };
+        let Some((offset, preamble)) = self.last_batch else {
+            return Ok(false);
+        };
         let mut found = [0; PREAMBLE];
         Ok(file.read_at(offset, &mut found)? == PREAMBLE && found == preamble)
     }
@@ -134,7 +160,11 @@ fn read_batch<R: ReadAt>(file: &mut R, offset: u64) -> Result<Result<Batch, End>
     let read = file.read_at(offset, &mut window)?;
     let found = window.get(..read).unwrap_or_default();
     let Some((preamble, headers)) = found.split_first_chunk::<PREAMBLE>() else {
-        return Ok(Err(if found.iter().all(|byte| *byte == 0) { End::EndOfFile } else { End::Incomplete }));
+        return Ok(Err(if found.iter().all(|byte| *byte == 0) {
+            End::EndOfFile
+        } else {
+            End::Incomplete
+        }));
     };
     if *preamble == [0; PREAMBLE] {
         return Ok(Err(End::Unwritten));
@@ -149,7 +179,11 @@ fn read_batch<R: ReadAt>(file: &mut R, offset: u64) -> Result<Result<Batch, End>
     }
     let mut headers = vec![0; length];
     let read = file.read_at(offset.saturating_add(PREAMBLE as u64), &mut headers)?;
-    Ok(if read == length { parse_batch(preamble, entries, &headers) } else { Err(End::Incomplete) })
+    Ok(if read == length {
+        parse_batch(preamble, entries, &headers)
+    } else {
+        Err(End::Incomplete)
+    })
 }
 
 /// Checks the complete header of a batch. `headers` are the terms, types and sizes of the entries.
@@ -159,23 +193,38 @@ fn parse_batch(preamble: &[u8; PREAMBLE], entries: u64, headers: &[u8]) -> Resul
         return Err(End::Incomplete);
     }
     let (headers, _) = headers.as_chunks::<ENTRY>();
-    let sizes = headers.iter().map(|entry| u64::from(u32::from_le_bytes([entry[12], entry[13], entry[14], entry[15]])));
+    let sizes = headers.iter().map(|entry| {
+        u64::from(u32::from_le_bytes([
+            entry[12], entry[13], entry[14], entry[15],
+        ]))
+    });
     let bytes = (PREAMBLE + headers.len() * ENTRY) as u64 + sizes.sum::<u64>();
     let term = headers.last().map_or(0, |entry| number(entry));
-    Ok(Batch { preamble: *preamble, entries, term, bytes })
+    Ok(Batch {
+        preamble: *preamble,
+        entries,
+        term,
+        bytes,
+    })
 }
 
 fn number(bytes: &[u8]) -> u64 {
-    bytes.first_chunk().map_or(0, |bytes| u64::from_le_bytes(*bytes))
+    bytes
+        .first_chunk()
+        .map_or(0, |bytes| u64::from_le_bytes(*bytes))
 }
 
-/// dqlite's checksum (`src/raft/byte.c`): the polynomial of CRC-32, most significant bit first, starting at 0 and not
-/// inverted.
+/// dqlite's checksum (`src/raft/byte.c`): the polynomial of CRC-32, most significant bit first,
+/// starting at 0 and not inverted.
 pub(super) fn checksum(start: u32, bytes: &[u8]) -> u32 {
     bytes.iter().fold(start, |sum, byte| {
         let mut sum = sum ^ (u32::from(*byte) << 24);
         for _ in 0..8 {
-            sum = if sum & 0x8000_0000 == 0 { sum << 1 } else { (sum << 1) ^ 0x04c1_1db7 };
+            sum = if sum & 0x8000_0000 == 0 {
+                sum << 1
+            } else {
+                (sum << 1) ^ 0x04c1_1db7
+            };
         }
         sum
     })

@@ -1,11 +1,12 @@
 //! The uncompressed size of a snapshot, from the first bytes of its file.
 //!
-//! dqlite compresses a snapshot as one LZ4 frame, whose header always has the size of the content (dqlite
-//! `src/raft/uv_fs.c`, `UvFsMakeCompressedFile`; LZ4 `doc/lz4_Frame_format.md`). Built without LZ4, dqlite writes the
-//! content uncompressed. So nothing of the database needs to be decompressed, or even read.
+//! dqlite compresses a snapshot as one LZ4 frame, whose header always has the size of the content
+//! (dqlite `src/raft/uv_fs.c`, `UvFsMakeCompressedFile`; LZ4 `doc/lz4_Frame_format.md`). Built
+//! without LZ4, dqlite writes the content uncompressed. So nothing of the database needs to be
+//! decompressed, or even read.
 //!
-//! The content is a header of some 40 bytes and the database; before dqlite 1.17 also its write-ahead log (dqlite
-//! `src/fsm.c`).
+//! The content is a header of some 40 bytes and the database; before dqlite 1.17 also its
+//! write-ahead log (dqlite `src/fsm.c`).
 
 use super::FORMAT;
 
@@ -39,10 +40,16 @@ pub enum Malformed {
 /// [`Malformed`].
 pub fn content(head: &[u8], size: u64) -> Result<u64, Malformed> {
     match head {
-        [a, b, c, d, flags, _, length @ ..] if [*a, *b, *c, *d] == LZ4_MAGIC => frame_content(*flags, length),
+        [a, b, c, d, flags, _, length @ ..] if [*a, *b, *c, *d] == LZ4_MAGIC => {
+            frame_content(*flags, length)
+        }
         _ => {
             let format = head.first_chunk().ok_or(Malformed::Truncated)?;
-            if u64::from_le_bytes(*format) == FORMAT { Ok(size) } else { Err(Malformed::UnknownFormat) }
+            if u64::from_le_bytes(*format) == FORMAT {
+                Ok(size)
+            } else {
+                Err(Malformed::UnknownFormat)
+            }
         }
     }
 }
@@ -72,13 +79,19 @@ mod tests {
         [LZ4_MAGIC.as_slice(), &[flags, 0x40], &length.to_le_bytes()].concat()
     }
 
-    /// From snapshots at index 1024 by libdqlite 1.11.1 and 1.18.1. `lz4` decompresses them to the same sizes: a header
-    /// of 40 bytes, then a database of 217,088 bytes with a write-ahead log of 618,032 bytes, and a database of 233,472
-    /// bytes.
+    /// From snapshots at index 1024 by libdqlite 1.11.1 and 1.18.1. `lz4` decompresses them to the
+    /// same sizes: a header of 40 bytes, then a database of 217,088 bytes with a write-ahead log of
+    /// 618,032 bytes, and a database of 233,472 bytes.
     #[test]
     fn the_size_of_real_snapshots_is_read() {
-        assert_eq!(content(b"\x04\x22\x4d\x18\x4c\x40\x58\xbe\x0c\0\0\0\0\0", 15_062), Ok(40 + 217_088 + 618_032));
-        assert_eq!(content(b"\x04\x22\x4d\x18\x4c\x40\x28\x90\x03\0\0\0\0\0", 6_395), Ok(40 + 233_472));
+        assert_eq!(
+            content(b"\x04\x22\x4d\x18\x4c\x40\x58\xbe\x0c\0\0\0\0\0", 15_062),
+            Ok(40 + 217_088 + 618_032)
+        );
+        assert_eq!(
+            content(b"\x04\x22\x4d\x18\x4c\x40\x28\x90\x03\0\0\0\0\0", 6_395),
+            Ok(40 + 233_472)
+        );
     }
 
     #[test]
@@ -97,7 +110,10 @@ mod tests {
     fn other_files_have_no_size() {
         for (head, expected) in [
             (vec![], Malformed::Truncated),
-            (frame(0x4c, 5)[..HEAD_BYTES - 1].to_vec(), Malformed::Truncated),
+            (
+                frame(0x4c, 5)[..HEAD_BYTES - 1].to_vec(),
+                Malformed::Truncated,
+            ),
             (frame(0x4c, 5)[..5].to_vec(), Malformed::Truncated),
             (frame(0x44, 5), Malformed::NoSize),
             (frame(0x4c, 0), Malformed::NoSize),

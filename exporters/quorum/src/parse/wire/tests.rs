@@ -6,7 +6,11 @@ use super::*;
 fn split(bytes: &[u8]) -> Result<(Head, &[u8]), ResponseError> {
     let (head, body) = bytes.split_first_chunk().ok_or(ResponseError::Truncated)?;
     let head = Head::decode(*head)?;
-    Ok((head, body.get(..head.body_bytes).ok_or(ResponseError::Truncated)?))
+    Ok((
+        head,
+        body.get(..head.body_bytes)
+            .ok_or(ResponseError::Truncated)?,
+    ))
 }
 
 fn text(out: &mut Vec<u8>, text: &str) {
@@ -40,14 +44,23 @@ fn members() -> Vec<Member> {
         (2, "host2:19001", Role::Standby),
         (3, "", Role::Spare),
     ]
-    .map(|(id, address, role)| Member { id, address: address.into(), role })
+    .map(|(id, address, role)| Member {
+        id,
+        address: address.into(),
+        role,
+    })
     .to_vec()
 }
 
 /// Bytes from hexadecimal digits.
 fn bytes(digits: &str) -> Vec<u8> {
-    let pairs = digits.as_bytes().chunks(2).map(|pair| str::from_utf8(pair).unwrap());
-    pairs.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect()
+    let pairs = digits
+        .as_bytes()
+        .chunks(2)
+        .map(|pair| str::from_utf8(pair).unwrap());
+    pairs
+        .map(|pair| u8::from_str_radix(pair, 16).unwrap())
+        .collect()
 }
 
 fn decode_members(bytes: &[u8]) -> Result<Vec<Member>, ResponseError> {
@@ -71,7 +84,10 @@ fn requests_are_encoded_as_these_bytes() {
 fn responses_of_real_nodes_are_decoded() {
     let recorded = bytes("030000000100000099603fb3116de18831302e37372e302e323a313930303100");
     let (head, body) = split(&recorded).unwrap();
-    let named = Leader { id: 9_863_284_581_707_243_673, address: "10.77.0.2:19001".into() };
+    let named = Leader {
+        id: 9_863_284_581_707_243_673,
+        address: "10.77.0.2:19001".into(),
+    };
     assert_eq!(leader(head, body).unwrap(), Some(named));
     let recorded = bytes("020000000100000000000000000000000000000000000000");
     let (head, body) = split(&recorded).unwrap();
@@ -81,9 +97,20 @@ fn responses_of_real_nodes_are_decoded() {
         "0d000000030000000300000000000000be55318c8571c12d31302e37372e302e313a313930303100000000000000000099603fb3116de188",
         "31302e37372e302e323a3139303031000000000000000000040d0528824af31731302e37372e302e333a3139303031000000000000000000",
     ));
-    let ids = [3_297_041_220_608_546_238, 9_863_284_581_707_243_673, 1_725_805_005_090_655_492];
-    let member = |(id, last)| Member { id, address: format!("10.77.0.{last}:19001"), role: Role::Voter };
-    assert_eq!(decode_members(&recorded).unwrap(), ids.into_iter().zip(1..).map(member).collect::<Vec<_>>());
+    let ids = [
+        3_297_041_220_608_546_238,
+        9_863_284_581_707_243_673,
+        1_725_805_005_090_655_492,
+    ];
+    let member = |(id, last)| Member {
+        id,
+        address: format!("10.77.0.{last}:19001"),
+        role: Role::Voter,
+    };
+    assert_eq!(
+        decode_members(&recorded).unwrap(),
+        ids.into_iter().zip(1..).map(member).collect::<Vec<_>>()
+    );
     assert_eq!(
         decode_members(&bytes("01000000030000000000000000000000")).unwrap(),
         [],
@@ -92,7 +119,13 @@ fn responses_of_real_nodes_are_decoded() {
 
     let recorded = bytes("020000000a00000002000000000000000000000000000000");
     let (head, body) = split(&recorded).unwrap();
-    assert_eq!(description(head, body).unwrap(), Description { failure_domain: 2, weight: 0 });
+    assert_eq!(
+        description(head, body).unwrap(),
+        Description {
+            failure_domain: 2,
+            weight: 0
+        }
+    );
 }
 
 #[test]
@@ -101,7 +134,13 @@ fn a_node_may_know_no_leader() {
     text(&mut body, "10.77.0.2:19001");
     let named = response(1, &body);
     let (head, body) = split(&named).unwrap();
-    assert_eq!(leader(head, body).unwrap(), Some(Leader { id: 7, address: "10.77.0.2:19001".into() }));
+    assert_eq!(
+        leader(head, body).unwrap(),
+        Some(Leader {
+            id: 7,
+            address: "10.77.0.2:19001".into()
+        })
+    );
     let unknown = response(1, &[0; 16]);
     let (head, body) = split(&unknown).unwrap();
     assert_eq!(leader(head, body).unwrap(), None);
@@ -117,7 +156,13 @@ fn members_keep_their_ids_roles_and_order() {
 fn a_description_is_two_numbers() {
     let bytes = response(10, &[5, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0, 0, 0, 0, 0]);
     let (head, body) = split(&bytes).unwrap();
-    assert_eq!(description(head, body).unwrap(), Description { failure_domain: 5, weight: 9 });
+    assert_eq!(
+        description(head, body).unwrap(),
+        Description {
+            failure_domain: 5,
+            weight: 9
+        }
+    );
 }
 
 #[test]
@@ -127,8 +172,20 @@ fn an_error_has_its_code_and_a_printable_message() {
     let bytes = response(0, &body);
     let (head, body) = split(&bytes).unwrap();
     let message = "unrecognized request  [31m".to_owned();
-    assert_eq!(leader(head, body), Err(ResponseError::Failure { code: 1005, message: message.clone() }));
-    assert_eq!(cluster(head, body), Err(ResponseError::Failure { code: 1005, message }));
+    assert_eq!(
+        leader(head, body),
+        Err(ResponseError::Failure {
+            code: 1005,
+            message: message.clone()
+        })
+    );
+    assert_eq!(
+        cluster(head, body),
+        Err(ResponseError::Failure {
+            code: 1005,
+            message
+        })
+    );
 }
 
 #[test]
@@ -139,9 +196,18 @@ fn each_invalid_response_has_its_error() {
         bytes[at] = byte;
         decode_members(&bytes).unwrap_err()
     };
-    assert_eq!(changed(4, 1), ResponseError::Kind { expected: 3, found: 1 });
+    assert_eq!(
+        changed(4, 1),
+        ResponseError::Kind {
+            expected: 3,
+            found: 1
+        }
+    );
     assert_eq!(changed(5, 1), ResponseError::Schema(1));
-    assert_eq!(changed(3, 1), ResponseError::TooLarge((0x0100_0000 + 12) * 8));
+    assert_eq!(
+        changed(3, 1),
+        ResponseError::TooLarge((0x0100_0000 + 12) * 8)
+    );
     // A count that the body cannot contain.
     assert_eq!(changed(15, 0xff), ResponseError::Truncated);
     // The first role, and the first address.
@@ -157,7 +223,12 @@ fn each_invalid_response_has_its_error() {
 fn each_role_has_its_number() {
     assert_eq!(
         (0..4).map(Role::from_number).collect::<Vec<_>>(),
-        [Some(Role::Voter), Some(Role::Standby), Some(Role::Spare), None]
+        [
+            Some(Role::Voter),
+            Some(Role::Standby),
+            Some(Role::Spare),
+            None
+        ]
     );
     assert_eq!(Role::from_number(u64::MAX), None);
 }

@@ -23,7 +23,11 @@ pub(super) struct EtcdPoll {
 
 impl EtcdPoll {
     pub(super) fn new(shared: &Arc<Shared>) -> EtcdPoll {
-        EtcdPoll { shared: Arc::clone(shared), client: None, access: None }
+        EtcdPoll {
+            shared: Arc::clone(shared),
+            client: None,
+            access: None,
+        }
     }
 
     pub(super) fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
@@ -49,7 +53,8 @@ impl EtcdPoll {
 
     fn probe_members(&mut self, now: Timestamp) -> Result<(), Failure> {
         let shared = Arc::clone(&self.shared);
-        // Also before the probes, which may take longer than `safe-to-stop` waits for its yes to be saved.
+        // Also before the probes, which may take longer than `safe-to-stop` waits for its yes to be
+        // saved.
         shared.save_state();
         let access = self.access(now)?;
         let answered = |address: &str| lock(&shared.readings).note_answer(address, now);
@@ -70,12 +75,21 @@ impl EtcdPoll {
         let settings = Settings::find(shared.config.etcd.as_ref(), &shared.root, &environment);
         let mut readings = lock(&shared.readings);
         if readings.etcd.is_without_microk8s {
-            shared.results.found(!settings.as_ref().is_err_and(|failure| failure.kind == FailureKind::Absent));
+            shared.results.found(
+                !settings
+                    .as_ref()
+                    .is_err_and(|failure| failure.kind == FailureKind::Absent),
+            );
         }
         let certificates = readings.etcd.certificates.take();
         let settings = settings?;
-        let kept = self.access.take().filter(|access| access.settings == settings);
-        let certificates = certificates.filter(|_| kept.is_some()).map(|reading| reading.value);
+        let kept = self
+            .access
+            .take()
+            .filter(|access| access.settings == settings);
+        let certificates = certificates
+            .filter(|_| kept.is_some())
+            .map(|reading| reading.value);
         let value = certificates.unwrap_or_else(|| settings.certificates());
         readings.etcd.certificates = Some(Reading { taken: now, value });
         drop(readings);
@@ -89,21 +103,29 @@ impl EtcdPoll {
             None => {
                 let mut readings = lock(&self.shared.readings);
                 Readings::forget_dqlite(&mut readings);
-                EtcdClient::new(super::timeouts(self.shared.config.deadline.get()), readings.etcd.members.clone())?
+                EtcdClient::new(
+                    super::timeouts(self.shared.config.deadline.get()),
+                    readings.etcd.members.clone(),
+                )?
             }
         };
         Ok(self.client.insert(client))
     }
 }
 
-/// The member on this host: the one on the loopback interface, else the only one with its address or name.
+/// The member on this host: the one on the loopback interface, else the only one with its address
+/// or name.
 fn own_member<'a>(round: &'a Round, host: Option<&str>) -> Option<&'a EtcdMember> {
     let is_here = |member: &&EtcdMember| {
         is_local(&member.endpoint.address())
             .unwrap_or_else(|| host.is_some_and(|host| host.eq_ignore_ascii_case(&member.host)))
     };
-    round.members.iter().find(|member| Some(member.id) == round.local).or_else(|| {
-        let mut here = round.members.iter().filter(is_here);
-        here.next().filter(|_| here.next().is_none())
-    })
+    round
+        .members
+        .iter()
+        .find(|member| Some(member.id) == round.local)
+        .or_else(|| {
+            let mut here = round.members.iter().filter(is_here);
+            here.next().filter(|_| here.next().is_none())
+        })
 }

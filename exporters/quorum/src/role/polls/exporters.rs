@@ -1,4 +1,5 @@
-//! The poll that asks the other nodes' exporters: on a member for their reports, on a worker to make itself known.
+//! The poll that asks the other nodes' exporters: on a member for their reports, on a worker to
+//! make itself known.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -23,7 +24,11 @@ pub(super) struct ExportersPoll {
 
 impl ExportersPoll {
     pub(super) fn new(shared: &Arc<Shared>) -> ExportersPoll {
-        ExportersPoll { shared: Arc::clone(shared), client: None, rounds_as_worker: 0 }
+        ExportersPoll {
+            shared: Arc::clone(shared),
+            client: None,
+            rounds_as_worker: 0,
+        }
     }
 
     pub(super) fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
@@ -49,37 +54,62 @@ impl ExportersPoll {
     fn fetch_reports(&mut self, now: Timestamp, fresh: bool) -> Result<(), Failure> {
         let shared = Arc::clone(&self.shared);
         // The log here must be read before the leader's, or the two cannot be compared.
-        self.client()?.block_on(shared.on_demand.wait(&[RAFT_POLL], now, DISK_TIMEOUT));
+        self.client()?
+            .block_on(shared.on_demand.wait(&[RAFT_POLL], now, DISK_TIMEOUT));
         let readings = lock(&shared.readings);
-        let (own_index, secret, own) =
-            (readings.last_index_since(now), readings.secret.clone(), readings.own_address());
+        let (own_index, secret, own) = (
+            readings.last_index_since(now),
+            readings.secret.clone(),
+            readings.own_address(),
+        );
         let others = || {
-            readings.probes.iter().flat_map(|reading| &reading.value).filter(|one| Some(&one.address) != own.as_ref())
+            readings
+                .probes
+                .iter()
+                .flat_map(|reading| &reading.value)
+                .filter(|one| Some(&one.address) != own.as_ref())
         };
         let any_member_up = others().any(|result| result.outcome.is_ok());
-        // Without the key no member is probed, and only a configuration makes it worth asking their hosts.
+        // Without the key no member is probed, and only a configuration makes it worth asking their
+        // hosts.
         let addresses: Vec<String> = match shared.config.exporters.port {
-            Some(_) => readings.addresses(&shared.config).into_iter().filter(|one| Some(one) != own.as_ref()).collect(),
+            Some(_) => readings
+                .addresses(&shared.config)
+                .into_iter()
+                .filter(|one| Some(one) != own.as_ref())
+                .collect(),
             None => others().map(|result| result.address.clone()).collect(),
         };
-        // The hosts of an external etcd rarely have exporters, and only `safe-to-stop` needs them, which says so itself.
-        let is_optional =
-            readings.kind() == NodeKind::Etcd && (own.is_none() || !shared.config.exporters.is_configured());
+        // The hosts of an external etcd rarely have exporters, and only `safe-to-stop` needs them,
+        // which says so itself.
+        let is_optional = readings.kind() == NodeKind::Etcd
+            && (own.is_none() || !shared.config.exporters.is_configured());
         drop(readings);
         let hosts = self.hosts(&addresses);
         let reports = self.client()?.fetch_everywhere(&hosts, secret, fresh);
         let outcome = self.outcome(&reports, any_member_up);
-        shared.update(now, |readings| readings.add_reports(now, own_index, reports, &shared.config));
+        shared.update(now, |readings| {
+            readings.add_reports(now, own_index, reports, &shared.config)
+        });
         if is_optional { Ok(()) } else { outcome }
     }
 
     fn outcome(&mut self, reports: &[ReportResult], any_member_up: bool) -> Result<(), Failure> {
         let all_failed = reports.iter().all(|(_, report)| report.is_err());
-        let Some((url, Err(failure))) = reports.first().filter(|_| all_failed) else { return Ok(()) };
-        let failed = |kind| Err(Failure::new(kind, "ask", format!("the exporter at {url}, and any other")));
+        let Some((url, Err(failure))) = reports.first().filter(|_| all_failed) else {
+            return Ok(());
+        };
+        let failed = |kind| {
+            Err(Failure::new(
+                kind,
+                "ask",
+                format!("the exporter at {url}, and any other"),
+            ))
+        };
         let config = &self.shared.config.exporters;
         if config.has_credentials() {
-            // The next round reads certificate and password again, because they may have been replaced.
+            // The next round reads certificate and password again, because they may have been
+            // replaced.
             self.client = None;
         }
         match (config.is_configured(), any_member_up) {
@@ -90,13 +120,21 @@ impl ExportersPoll {
         }
     }
 
-    /// Tells the exporters of the control plane that this host is a worker. Nothing here depends on their responses.
+    /// Tells the exporters of the control plane that this host is a worker. Nothing here depends on
+    /// their responses.
     fn name_worker(&mut self, now: Timestamp) -> Result<(), Failure> {
         let shared = Arc::clone(&self.shared);
         shared.update(now, |readings| readings.reports = None);
         let readings = lock(&shared.readings);
-        let Some(files) = readings.files.as_ref().map(|reading| &reading.value) else { return Ok(()) };
-        let name = files.host.as_ref().ok().filter(|name| is_host_name(name)).cloned();
+        let Some(files) = readings.files.as_ref().map(|reading| &reading.value) else {
+            return Ok(());
+        };
+        let name = files
+            .host
+            .as_ref()
+            .ok()
+            .filter(|name| is_host_name(name))
+            .cloned();
         let hosts = self.hosts(&files.api_servers);
         drop(readings);
         if let Some(name) = name.filter(|_| self.rounds_as_worker.is_multiple_of(WORKER_ROUNDS)) {
@@ -106,11 +144,22 @@ impl ExportersPoll {
         Ok(())
     }
 
-    /// The hosts of these addresses. One on the loopback interface is this host, unless the configuration names a port.
+    /// The hosts of these addresses. One on the loopback interface is this host, unless the
+    /// configuration names a port.
     fn hosts(&self, addresses: &[String]) -> Vec<String> {
-        let is_here = |host: &&str| host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
+        let is_here = |host: &&str| {
+            host.parse::<IpAddr>()
+                .is_ok_and(|address| address.is_loopback())
+        };
         let has_port = self.shared.config.exporters.port.is_some();
-        let hosts = addresses.iter().map(|address| host(address)).filter(|host| has_port || !is_here(host));
-        hosts.collect::<BTreeSet<_>>().into_iter().map(str::to_owned).collect()
+        let hosts = addresses
+            .iter()
+            .map(|address| host(address))
+            .filter(|host| has_port || !is_here(host));
+        hosts
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .map(str::to_owned)
+            .collect()
     }
 }

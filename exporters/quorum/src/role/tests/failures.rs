@@ -14,9 +14,20 @@ fn without_a_key_the_members_are_those_of_the_files() {
     role.run_all(at(1));
     let value = |series: &str| role.value(at(2), series);
     assert_eq!(value("quorum_voters").as_deref(), Some("3"));
-    assert_eq!(value("quorum_view_authority{source=\"file\"}").as_deref(), Some("1"));
-    assert_eq!(value("quorum_ha_reason{reason=\"unreachable\"}").as_deref(), Some("1"));
-    for missing in ["quorum_ha", "quorum_margin", "quorum_voters_online", "quorum_leader_confirmed"] {
+    assert_eq!(
+        value("quorum_view_authority{source=\"file\"}").as_deref(),
+        Some("1")
+    );
+    assert_eq!(
+        value("quorum_ha_reason{reason=\"unreachable\"}").as_deref(),
+        Some("1")
+    );
+    for missing in [
+        "quorum_ha",
+        "quorum_margin",
+        "quorum_voters_online",
+        "quorum_leader_confirmed",
+    ] {
         assert_eq!(value(missing), None, "{missing}");
     }
     assert_eq!(role.safe_to_stop("pi-1", at(2)).0, 503);
@@ -40,11 +51,18 @@ fn a_machine_without_a_datastore_has_no_numbers() {
     let role = TestRole::new(&cluster, &config());
     role.run_all(at(0));
     assert_eq!(role.value(at(1), "quorum_voters"), None);
-    assert_eq!(role.value(at(1), "quorum_view_authority{source=\"none\"}").as_deref(), Some("1"));
+    assert_eq!(
+        role.value(at(1), "quorum_view_authority{source=\"none\"}")
+            .as_deref(),
+        Some("1")
+    );
     assert_eq!(role.state_of(MICROK8S_POLL, "info.yaml"), Some("absent"));
     assert!(role.run(RAFT_POLL, at(1)).is_err());
     let explanation = role.role.explain(at(1));
-    assert!(explanation.contains("Survives one more failure: cannot tell"), "{explanation}");
+    assert!(
+        explanation.contains("Survives one more failure: cannot tell"),
+        "{explanation}"
+    );
 }
 
 #[test]
@@ -63,8 +81,15 @@ fn a_new_member_is_probed_in_the_same_round() {
     fs::write(cluster.backend().join("cluster.yaml"), "").unwrap();
     let role = TestRole::new(&cluster, &config());
     role.run_all(at(0));
-    assert_eq!(role.value(at(1), "quorum_voters_online").as_deref(), Some("3"));
-    assert_eq!(role.value(at(1), "quorum_identity_ok{check=\"cluster_yaml_fresh\"}").as_deref(), Some("0"));
+    assert_eq!(
+        role.value(at(1), "quorum_voters_online").as_deref(),
+        Some("3")
+    );
+    assert_eq!(
+        role.value(at(1), "quorum_identity_ok{check=\"cluster_yaml_fresh\"}")
+            .as_deref(),
+        Some("0")
+    );
 }
 
 #[test]
@@ -76,14 +101,29 @@ fn a_removed_member_is_still_probed_and_reported() {
     role.run_all(at(3));
     role.run_all(at(6));
     let peer = format!("peer=\"{0}\",node=\"127.0.0.1\"", cluster.address(2));
-    assert_eq!(role.value(at(6), &format!("quorum_peer_member{{{peer}}}")).as_deref(), Some("0"));
-    assert_eq!(role.value(at(6), &format!("quorum_peer_up{{{peer}}}")).as_deref(), Some("1"));
+    assert_eq!(
+        role.value(at(6), &format!("quorum_peer_member{{{peer}}}"))
+            .as_deref(),
+        Some("0")
+    );
+    assert_eq!(
+        role.value(at(6), &format!("quorum_peer_up{{{peer}}}"))
+            .as_deref(),
+        Some("1")
+    );
     assert_eq!(role.value(at(6), "quorum_voters").as_deref(), Some("2"));
     // Once it is switched off, it needs no attention.
     cluster.kill(2);
     role.run_all(at(9));
-    assert_eq!(role.value(at(9), &format!("quorum_peer_up{{{peer}}}")).as_deref(), Some("0"));
-    assert_eq!(role.value(at(9), &format!("quorum_peer_member{{{peer}}}")), None);
+    assert_eq!(
+        role.value(at(9), &format!("quorum_peer_up{{{peer}}}"))
+            .as_deref(),
+        Some("0")
+    );
+    assert_eq!(
+        role.value(at(9), &format!("quorum_peer_member{{{peer}}}")),
+        None
+    );
 }
 
 #[test]
@@ -93,11 +133,16 @@ fn the_members_are_those_of_the_files_when_the_last_probes_are_too_old() {
     role.run_all(at(0));
     role.run(MICROK8S_POLL, at(20)).unwrap();
     assert_eq!(role.value(at(20), "quorum_margin"), None);
-    assert_eq!(role.value(at(20), "quorum_view_authority{source=\"file\"}").as_deref(), Some("1"));
+    assert_eq!(
+        role.value(at(20), "quorum_view_authority{source=\"file\"}")
+            .as_deref(),
+        Some("1")
+    );
     assert_eq!(role.value(at(70), "quorum_voters").as_deref(), Some("3"));
 }
 
-/// The number of effective voters if the third node's exporter reports a full disk, with a change to its report.
+/// The number of effective voters if the third node's exporter reports a full disk, with a change
+/// to its report.
 fn voters_effective(change: impl FnOnce(&mut ExporterReport)) -> String {
     let mut cluster = FakeCluster::three();
     cluster.exporter(1, |_| ());
@@ -113,25 +158,45 @@ fn voters_effective(change: impl FnOnce(&mut ExporterReport)) -> String {
 #[test]
 fn a_report_counts_only_if_it_is_of_this_cluster_valid_and_current() {
     assert_eq!(voters_effective(|_| ()), "2");
-    assert_eq!(voters_effective(|report| report.cluster = "other".into()), "3");
+    assert_eq!(
+        voters_effective(|report| report.cluster = "other".into()),
+        "3"
+    );
     assert_eq!(voters_effective(|report| report.version += 1), "3");
     assert_eq!(voters_effective(|report| report.address = None), "3");
-    assert_eq!(voters_effective(|report| report.disk.as_mut().unwrap().age_milliseconds = 16_000), "3");
-    assert_eq!(voters_effective(|report| report.disk.as_mut().unwrap().age_milliseconds = u64::MAX), "3");
+    assert_eq!(
+        voters_effective(|report| report.disk.as_mut().unwrap().age_milliseconds = 16_000),
+        "3"
+    );
+    assert_eq!(
+        voters_effective(|report| report.disk.as_mut().unwrap().age_milliseconds = u64::MAX),
+        "3"
+    );
 }
 
 #[test]
 fn a_node_keeps_its_host_name_when_its_exporter_is_down() {
     let mut cluster = FakeCluster::three();
     cluster.exporter(1, |_| ());
-    let config = Config { nodes: Default::default(), ..cluster.config() };
+    let config = Config {
+        nodes: Default::default(),
+        ..cluster.config()
+    };
     let role = TestRole::new(&cluster, &config);
     for seconds in [0, 3] {
         role.run_all(at(seconds));
     }
     role.run(DQLITE_POLL, at(60)).unwrap();
-    let peer = format!("quorum_peer_up{{peer=\"{}\",node=\"pi-2\"}}", cluster.address(1));
-    assert_eq!(role.value(at(60), &peer).as_deref(), Some("1"), "{}", role.page(at(60)));
+    let peer = format!(
+        "quorum_peer_up{{peer=\"{}\",node=\"pi-2\"}}",
+        cluster.address(1)
+    );
+    assert_eq!(
+        role.value(at(60), &peer).as_deref(),
+        Some("1"),
+        "{}",
+        role.page(at(60))
+    );
 }
 
 /// One exporter sends invalid JSON, and one does not run.
@@ -140,29 +205,59 @@ fn a_failed_exporter_is_reported_and_hides_no_other() {
     let mut cluster = FakeCluster::three();
     cluster.exporter(1, |_| ());
     let mut config = cluster.config();
-    config.exporters.addresses.push(fake_cluster::serve(|_| "{\"version\": \"much\"}".to_owned()));
-    config.exporters.addresses.push("http://127.0.0.1:1".to_owned());
+    config.exporters.addresses.push(fake_cluster::serve(|_| {
+        "{\"version\": \"much\"}".to_owned()
+    }));
+    config
+        .exporters
+        .addresses
+        .push("http://127.0.0.1:1".to_owned());
     let role = TestRole::new(&cluster, &config);
-    assert!(role.run(EXPORTERS_POLL, at(0)).is_ok(), "one of three exporters answers");
+    assert!(
+        role.run(EXPORTERS_POLL, at(0)).is_ok(),
+        "one of three exporters answers"
+    );
     role.run_all(at(1));
     let explanation = role.role.explain(at(2));
-    assert!(explanation.contains("ask the exporter at http://127.0.0.1:1: refused"), "{explanation}");
+    assert!(
+        explanation.contains("ask the exporter at http://127.0.0.1:1: refused"),
+        "{explanation}"
+    );
     assert!(explanation.contains(": malformed"), "{explanation}");
 
-    config.exporters.addresses.retain(|address| address.ends_with(":1"));
+    config
+        .exporters
+        .addresses
+        .retain(|address| address.ends_with(":1"));
     let role = TestRole::new(&cluster, &config);
-    assert!(role.run(EXPORTERS_POLL, at(0)).is_err(), "no exporter answers");
+    assert!(
+        role.run(EXPORTERS_POLL, at(0)).is_err(),
+        "no exporter answers"
+    );
 }
 
-/// On a busy machine a report may come too late. The voter answers as before, and must not count again because of that.
+/// On a busy machine a report may come too late. The voter answers as before, and must not count
+/// again because of that.
 #[test]
 fn a_voter_with_a_full_disk_does_not_count_while_its_report_is_missing() {
     let mut cluster = FakeCluster::three();
     cluster.exporter(1, |_| ());
-    let full = cluster.report(2, |report| report.disk.as_mut().unwrap().free_bytes = Some(0));
-    let reports = Mutex::new(vec![cluster.report(2, |_| ()), String::new(), String::new(), full]);
+    let full = cluster.report(2, |report| {
+        report.disk.as_mut().unwrap().free_bytes = Some(0)
+    });
+    let reports = Mutex::new(vec![
+        cluster.report(2, |_| ()),
+        String::new(),
+        String::new(),
+        full,
+    ]);
     let mut config = cluster.config();
-    config.exporters.addresses.push(fake_cluster::serve(move |_| lock(&reports).pop().unwrap_or_default()));
+    config
+        .exporters
+        .addresses
+        .push(fake_cluster::serve(move |_| {
+            lock(&reports).pop().unwrap_or_default()
+        }));
     let role = TestRole::new(&cluster, &config);
     let ha = [0, 3, 30, 33, 36].map(|second| {
         role.run_all(at(second));

@@ -22,7 +22,8 @@ const BACKEND: &str = "var/snap/microk8s/current/var/kubernetes/backend";
 const FREE_BYTES: u64 = 1 << 34;
 
 /// The kernel's pressure file of a service.
-const PRESSURE: &str = "some avg10=0.00 avg60=0.10 avg300=0.00 total=1250000\nfull avg10=0.00 total=0\n";
+const PRESSURE: &str =
+    "some avg10=0.00 avg60=0.10 avg300=0.00 total=1250000\nfull avg10=0.00 total=0\n";
 
 /// The state of the fake nodes.
 #[derive(Default)]
@@ -80,12 +81,26 @@ impl FakeCluster {
             roles.iter().map(|_| node(&certificate, &state)).collect();
         // Nodes are numbered by address, as pages are sorted by it.
         nodes.sort_by_key(|(fake, _)| fake.host_port());
-        nodes.iter().enumerate().for_each(|(place, (_, number))| number.set(place).unwrap());
+        nodes
+            .iter()
+            .enumerate()
+            .for_each(|(place, (_, number))| number.set(place).unwrap());
         let nodes: Vec<FakePeer> = nodes.into_iter().map(|(fake, _)| fake).collect();
         let members = nodes.iter().zip(roles).enumerate();
-        let members = members.map(|(number, (node, role))| member(number, node.host_port(), *role)).collect();
-        *lock(&state) = State { members, leader: Some(roles.len().min(2) - 1), ..State::default() };
-        let cluster = FakeCluster { root, nodes, state, exporters: Vec::new() };
+        let members = members
+            .map(|(number, (node, role))| member(number, node.host_port(), *role))
+            .collect();
+        *lock(&state) = State {
+            members,
+            leader: Some(roles.len().min(2) - 1),
+            ..State::default()
+        };
+        let cluster = FakeCluster {
+            root,
+            nodes,
+            state,
+            exporters: Vec::new(),
+        };
         fs::create_dir_all(cluster.backend()).unwrap();
         certificate.write(&cluster.backend());
         cluster.write_files();
@@ -113,10 +128,13 @@ impl FakeCluster {
         let folder = self.root().join("run");
         fs::create_dir_all(&folder).unwrap();
         let listener = UnixListener::bind(folder.join("snapd.socket")).unwrap();
-        let answer = format!("HTTP/1.0 200 OK\r\n\r\n{{\"result\":{{\"tracking-channel\":\"{channel}\"}}}}");
+        let answer =
+            format!("HTTP/1.0 200 OK\r\n\r\n{{\"result\":{{\"tracking-channel\":\"{channel}\"}}}}");
         thread::spawn(move || {
             for mut stream in listener.incoming().flatten() {
-                let _ = stream.read(&mut [0; 256]).and_then(|_| stream.write_all(answer.as_bytes()));
+                let _ = stream
+                    .read(&mut [0; 256])
+                    .and_then(|_| stream.write_all(answer.as_bytes()));
             }
         });
     }
@@ -151,14 +169,27 @@ impl FakeCluster {
     }
 
     /// The same, but only the report after fresh probes has the change.
-    pub(super) fn exporter_that_probes(&mut self, number: usize, change: impl FnOnce(&mut ExporterReport)) {
+    pub(super) fn exporter_that_probes(
+        &mut self,
+        number: usize,
+        change: impl FnOnce(&mut ExporterReport),
+    ) {
         let (old, new) = (self.report(number, |_| ()), self.report(number, change));
-        self.exporters.push(serve(move |request| if request.contains("?anew=") { new.clone() } else { old.clone() }));
+        self.exporters.push(serve(move |request| {
+            if request.contains("?anew=") {
+                new.clone()
+            } else {
+                old.clone()
+            }
+        }));
     }
 
     pub(super) fn report(&self, number: usize, change: impl FnOnce(&mut ExporterReport)) -> String {
-        let peers =
-            self.nodes.iter().map(|node| PeerReport { address: node.host_port(), up: true, age_milliseconds: 900 });
+        let peers = self.nodes.iter().map(|node| PeerReport {
+            address: node.host_port(),
+            up: true,
+            age_milliseconds: 900,
+        });
         let mut report = ExporterReport {
             version: peer_exporters::VERSION,
             cluster: "home".into(),
@@ -171,7 +202,10 @@ impl FakeCluster {
                 free_bytes: Some(FREE_BYTES),
                 was_full: false,
                 is_new: true,
-                in_sync: Some(LogSyncReport { leader: 2, age_milliseconds: 900 }),
+                in_sync: Some(LogSyncReport {
+                    leader: 2,
+                    age_milliseconds: 900,
+                }),
                 stays_behind: false,
             }),
             peers: peers.collect(),
@@ -186,10 +220,20 @@ impl FakeCluster {
 
     /// A configuration with these exporters and the names of the nodes.
     pub(super) fn config(&self) -> Config {
-        let exporters = Exporters { addresses: self.exporters.clone(), ..Exporters::default() };
-        let nodes =
-            self.nodes.iter().enumerate().map(|(number, node)| (node.host_port(), format!("pi-{}", number + 1)));
-        Config { exporters, nodes: nodes.collect(), ..super::config() }
+        let exporters = Exporters {
+            addresses: self.exporters.clone(),
+            ..Exporters::default()
+        };
+        let nodes = self
+            .nodes
+            .iter()
+            .enumerate()
+            .map(|(number, node)| (node.host_port(), format!("pi-{}", number + 1)));
+        Config {
+            exporters,
+            nodes: nodes.collect(),
+            ..super::config()
+        }
     }
 
     fn write_files(&self) {
@@ -198,12 +242,24 @@ impl FakeCluster {
         let entries: String = state.members.iter().map(cluster_yaml_entry).collect();
         fs::write(backend.join("cluster.yaml"), entries).unwrap();
         let own = &state.members[0];
-        fs::write(backend.join("info.yaml"), format!("Address: {}\nID: {}\nRole: 0\n", own.address, own.id)).unwrap();
+        fs::write(
+            backend.join("info.yaml"),
+            format!("Address: {}\nID: {}\nRole: 0\n", own.address, own.id),
+        )
+        .unwrap();
         let metadata = [1_u64, 5, 7, 2].map(u64::to_le_bytes).concat();
         fs::write(backend.join("metadata1"), metadata).unwrap();
-        fs::write(backend.join("0000000000000001-0000000000000010"), segment(&[&[(7, 8); 10]])).unwrap();
+        fs::write(
+            backend.join("0000000000000001-0000000000000010"),
+            segment(&[&[(7, 8); 10]]),
+        )
+        .unwrap();
         fs::write(backend.join("open-1"), segment(&[&[(7, 8)], &[(7, 8)]])).unwrap();
-        fs::write(backend.join("snapshot-6-4-1"), [1_u64, 0].map(u64::to_le_bytes).concat()).unwrap();
+        fs::write(
+            backend.join("snapshot-6-4-1"),
+            [1_u64, 0].map(u64::to_le_bytes).concat(),
+        )
+        .unwrap();
         fs::write(backend.join("snapshot-6-4-1.meta"), "").unwrap();
         for empty in ["open-2", "open-3"] {
             fs::write(backend.join(empty), [0; 64]).unwrap();
@@ -213,13 +269,31 @@ impl FakeCluster {
             ("proc/sys/kernel/hostname", "pi-1\n"),
             ("proc/sys/fs/aio-nr", "2048\n"),
             ("proc/sys/fs/aio-max-nr", "65536\n"),
-            ("snap/microk8s/current/meta/snap.yaml", "name: microk8s\nversion: v1.32.3\n"),
+            (
+                "snap/microk8s/current/meta/snap.yaml",
+                "name: microk8s\nversion: v1.32.3\n",
+            ),
             (&cgroup("cgroup.controllers"), "cpu io memory\n"),
-            (&cgroup("snap.microk8s.daemon-k8s-dqlite.service/cpu.stat"), "usage_usec 2500000\nuser_usec 2000000\n"),
-            (&cgroup("snap.microk8s.daemon-k8s-dqlite.service/memory.current"), "52428800\n"),
-            (&cgroup("snap.microk8s.daemon-k8s-dqlite.service/cpu.pressure"), PRESSURE),
-            (&cgroup("snap.microk8s.daemon-k8s-dqlite.service/memory.pressure"), PRESSURE),
-            (&cgroup("snap.microk8s.daemon-k8s-dqlite.service/io.pressure"), PRESSURE),
+            (
+                &cgroup("snap.microk8s.daemon-k8s-dqlite.service/cpu.stat"),
+                "usage_usec 2500000\nuser_usec 2000000\n",
+            ),
+            (
+                &cgroup("snap.microk8s.daemon-k8s-dqlite.service/memory.current"),
+                "52428800\n",
+            ),
+            (
+                &cgroup("snap.microk8s.daemon-k8s-dqlite.service/cpu.pressure"),
+                PRESSURE,
+            ),
+            (
+                &cgroup("snap.microk8s.daemon-k8s-dqlite.service/memory.pressure"),
+                PRESSURE,
+            ),
+            (
+                &cgroup("snap.microk8s.daemon-k8s-dqlite.service/io.pressure"),
+                PRESSURE,
+            ),
         ] {
             let path = self.root().join(path);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -236,33 +310,51 @@ fn cgroup(file: &str) -> String {
 }
 
 fn member(number: usize, address: String, role: Role) -> Member {
-    Member { id: number as u64 + 1, address, role }
+    Member {
+        id: number as u64 + 1,
+        address,
+        role,
+    }
 }
 
 fn cluster_yaml_entry(member: &Member) -> String {
-    format!("- Address: {}\n  ID: {}\n  Role: {}\n", member.address, member.id, member.role as u64)
+    format!(
+        "- Address: {}\n  ID: {}\n  Role: {}\n",
+        member.address, member.id, member.role as u64
+    )
 }
 
 /// A fake node. Its number is set later.
-fn node(certificate: &ClusterCertificate, state: &Arc<Mutex<State>>) -> (FakePeer, Arc<OnceLock<usize>>) {
+fn node(
+    certificate: &ClusterCertificate,
+    state: &Arc<Mutex<State>>,
+) -> (FakePeer, Arc<OnceLock<usize>>) {
     let state = Arc::clone(state);
     let number = Arc::new(OnceLock::new());
     let known = Arc::clone(&number);
-    let fake = FakePeer::tls(certificate.server(certificate, rustls::ALL_VERSIONS), move |mut stream, received| {
-        while let Some(request) = next_request(&mut stream, received) {
-            let frozen = known.get().and_then(|number| lock(&state).frozen.remove(number));
-            let _ = frozen.map(|channel| channel.recv());
-            let response = known.get().and_then(|number| lock(&state).response(*number, request));
-            let Some(response) = response else { return };
-            if stream.write_all(&response).is_err() {
-                return;
+    let fake = FakePeer::tls(
+        certificate.server(certificate, rustls::ALL_VERSIONS),
+        move |mut stream, received| {
+            while let Some(request) = next_request(&mut stream, received) {
+                let frozen = known
+                    .get()
+                    .and_then(|number| lock(&state).frozen.remove(number));
+                let _ = frozen.map(|channel| channel.recv());
+                let response = known
+                    .get()
+                    .and_then(|number| lock(&state).response(*number, request));
+                let Some(response) = response else { return };
+                if stream.write_all(&response).is_err() {
+                    return;
+                }
             }
-        }
-    });
+        },
+    );
     (fake, number)
 }
 
-/// Starts an HTTP server that answers each request with the text that `respond` returns. Returns its URL.
+/// Starts an HTTP server that answers each request with the text that `respond` returns. Returns
+/// its URL.
 pub(super) fn serve(respond: impl Fn(&str) -> String + Send + 'static) -> String {
     serve_bytes(move |request| (200, respond(request).into_bytes()))
 }
@@ -276,8 +368,10 @@ pub(super) fn serve_bytes(respond: impl Fn(&str) -> (u16, Vec<u8>) + Send + 'sta
             let mut request = [0; 4096];
             let length = stream.read(&mut request).unwrap_or(0);
             let (status, body) = respond(&String::from_utf8_lossy(&request[..length]));
-            let head =
-                format!("HTTP/1.1 {status} Status\r\nContent-Length: {}\r\nConnection: close\r\n\r\n", body.len());
+            let head = format!(
+                "HTTP/1.1 {status} Status\r\nContent-Length: {}\r\nConnection: close\r\n\r\n",
+                body.len()
+            );
             let _ = stream.write_all(&[head.as_bytes(), &body].concat());
         }
     });

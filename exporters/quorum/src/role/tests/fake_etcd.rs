@@ -34,14 +34,22 @@ impl State {
     /// The gRPC status and the body; `None` if the connection is closed.
     fn response(&mut self, number: usize, path: &str) -> Option<(&'static str, Vec<u8>)> {
         self.paths.insert(path.to_owned());
-        let status = self.statuses.get(number).filter(|_| !self.dead.contains(&number))?;
+        let status = self
+            .statuses
+            .get(number)
+            .filter(|_| !self.dead.contains(&number))?;
         Some(match self.refusal {
             Some(code) => (code, Vec::new()),
             None if path == Request::Status.path() => ("0", encode_status(status)),
             None if status.is_learner => ("9", Vec::new()),
-            None if path == Request::Read.path() => {
-                (if self.cut_off.contains(&number) { "14" } else { "0" }, vec![0; 5])
-            }
+            None if path == Request::Read.path() => (
+                if self.cut_off.contains(&number) {
+                    "14"
+                } else {
+                    "0"
+                },
+                vec![0; 5],
+            ),
             None => ("0", encode_members(&self.members)),
         })
     }
@@ -53,13 +61,21 @@ pub(super) struct FakeEtcd(pub(super) Arc<Mutex<State>>);
 impl FakeEtcd {
     pub(super) fn new() -> FakeEtcd {
         let state = Arc::new(Mutex::new(State::default()));
-        let mut listeners: Vec<_> = (0..4).map(|_| std::net::TcpListener::bind("127.0.0.1:0").unwrap()).collect();
+        let mut listeners: Vec<_> = (0..4)
+            .map(|_| std::net::TcpListener::bind("127.0.0.1:0").unwrap())
+            .collect();
         listeners.sort_by_key(|listener| listener.local_addr().unwrap().to_string());
         for (number, listener) in listeners.into_iter().enumerate() {
             let (id, is_learner) = (0xa1 + number as u64, number == 3);
             let client_urls = vec![format!("http://{}", listener.local_addr().unwrap())];
             let name = format!("pi-{}-0a1b2c3d", number + 1);
-            lock(&state).members.push(ListedMember { id, name, peer_urls: Vec::new(), client_urls, is_learner });
+            lock(&state).members.push(ListedMember {
+                id,
+                name,
+                peer_urls: Vec::new(),
+                client_urls,
+                is_learner,
+            });
             let (version, leader) = ("3.5.16".to_owned(), Some(0xa2));
             let status = Status {
                 cluster: 7,
@@ -71,10 +87,17 @@ impl FakeEtcd {
                 term: 3,
                 ..Status::default()
             };
-            lock(&state).statuses.push(Status { is_learner, ..status });
+            lock(&state).statuses.push(Status {
+                is_learner,
+                ..status
+            });
             let state = Arc::clone(&state);
             std::thread::spawn(move || {
-                Builder::new_current_thread().enable_io().build().unwrap().block_on(listen(listener, number, state))
+                Builder::new_current_thread()
+                    .enable_io()
+                    .build()
+                    .unwrap()
+                    .block_on(listen(listener, number, state))
             });
         }
         FakeEtcd(state)
@@ -83,8 +106,17 @@ impl FakeEtcd {
     /// A configuration with the endpoint of the first member.
     pub(super) fn config(&self) -> Config {
         let endpoints = vec![Endpoint::parse(&lock(&self.0).members[0].client_urls[0]).unwrap()];
-        let etcd = Etcd { endpoints, ca_file: None, cert_file: None, key_file: None };
-        Config { etcd: Some(etcd), exporters: Exporters::default(), ..Config::default() }
+        let etcd = Etcd {
+            endpoints,
+            ca_file: None,
+            cert_file: None,
+            key_file: None,
+        };
+        Config {
+            etcd: Some(etcd),
+            exporters: Exporters::default(),
+            ..Config::default()
+        }
     }
 }
 
@@ -111,7 +143,10 @@ async fn serve(stream: TcpStream, number: usize, state: Arc<Mutex<State>>) -> Op
         let mut sending = respond.send_response(http::Response::new(()), false).ok()?;
         sending.send_data(Bytes::from(body), false).ok()?;
         sending
-            .send_trailers(HeaderMap::from_iter([("grpc-status".parse().ok()?, HeaderValue::from_static(code))]))
+            .send_trailers(HeaderMap::from_iter([(
+                "grpc-status".parse().ok()?,
+                HeaderValue::from_static(code),
+            )]))
             .ok()?;
         requests.push(request);
     }

@@ -26,7 +26,8 @@ fn node(number: u8, label: &str, version: &str) -> Value {
     })
 }
 
-/// Starts an API server that only the certificate of kube-proxy may ask, and whose own lacks its address.
+/// Starts an API server that only the certificate of kube-proxy may ask, and whose own lacks its
+/// address.
 fn api_server(snap: &Snap, state: &State) {
     let name = |params: &mut rcgen::CertificateParams| params.subject_alt_names.truncate(1);
     let server = ClusterCertificate::with_params(KeyPair::generate().unwrap(), "kubernetes", name);
@@ -34,42 +35,69 @@ fn api_server(snap: &Snap, state: &State) {
     let fake = FakePeer::tcp({
         let config = server.server(&proxy, rustls::ALL_VERSIONS);
         move |stream, _| {
-            let mut stream =
-                rustls::StreamOwned::new(rustls::ServerConnection::new(Arc::clone(&config)).unwrap(), stream);
+            let mut stream = rustls::StreamOwned::new(
+                rustls::ServerConnection::new(Arc::clone(&config)).unwrap(),
+                stream,
+            );
             let (mut request, (status, nodes)) = ([0; 1024], lock(&state).clone());
             while status != 0 && stream.read(&mut request).is_ok_and(|length| length > 0) {
                 let body = match status {
                     500 => "[-]etcd failed".to_owned(),
                     _ => json!({"items": nodes}).to_string(),
                 };
-                let _ = write!(stream, "HTTP/1.1 {status} Status\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+                let _ = write!(
+                    stream,
+                    "HTTP/1.1 {status} Status\r\nContent-Length: {}\r\n\r\n{body}",
+                    body.len()
+                );
             }
         }
     });
     snap.write("certs/ca.crt", &server.certificate.pem());
     snap.write("certs/proxy.crt", &proxy.certificate.pem());
     snap.write("certs/proxy.key", &proxy.key.serialize_pem());
-    snap.write("args/kube-apiserver", &format!("--secure-port={}\n", fake.address.port()));
+    snap.write(
+        "args/kube-apiserver",
+        &format!("--secure-port={}\n", fake.address.port()),
+    );
 }
 
 /// Gives a cluster of three a healthy Kubernetes.
 pub(super) fn run_on(cluster: &FakeCluster) {
     let nodes = (1..=3).map(|number| node(number, "controlplane", "v1.32.3"));
-    api_server(&Snap(cluster.root().to_owned()), &Arc::new(Mutex::new((200, nodes.collect()))));
+    api_server(
+        &Snap(cluster.root().to_owned()),
+        &Arc::new(Mutex::new((200, nodes.collect()))),
+    );
 }
 
 /// Three voters with 1.32 and a worker with 1.31 that has no exporter.
 fn setup(kubernetes: bool) -> Setup {
     let mut cluster = FakeCluster::three();
-    (1..3).for_each(|number| cluster.exporter(number, |report| report.snap = Some("v1.32.3".into())));
+    (1..3)
+        .for_each(|number| cluster.exporter(number, |report| report.snap = Some("v1.32.3".into())));
     let snap = Snap::install(&cluster);
-    let nodes = (1..=3).map(|number| node(number, "controlplane", "v1.32.3")).chain([node(4, "worker", "v1.31.5")]);
+    let nodes = (1..=3)
+        .map(|number| node(number, "controlplane", "v1.32.3"))
+        .chain([node(4, "worker", "v1.31.5")]);
     let api = Arc::new(Mutex::new((200, nodes.collect())));
     api_server(&snap, &api);
     let deadline = gjallarhorn_service::config::Span::seconds(10);
-    let role = TestRole::new(&cluster, &Config { kubernetes, deadline, ..cluster.config() });
+    let role = TestRole::new(
+        &cluster,
+        &Config {
+            kubernetes,
+            deadline,
+            ..cluster.config()
+        },
+    );
     role.run_all(at(0));
-    Setup { cluster, snap, api, role }
+    Setup {
+        cluster,
+        snap,
+        api,
+        role,
+    }
 }
 
 impl Setup {
@@ -81,14 +109,22 @@ impl Setup {
 
 #[test]
 fn the_nodes_name_the_workers_and_the_versions() {
-    let Setup { role, cluster: _cluster, .. } = setup(true);
+    let Setup {
+        role,
+        cluster: _cluster,
+        ..
+    } = setup(true);
     for (series, value) in [
         ("quorum_worker_info{node=\"pi-4\"}", "1"),
         ("quorum_api_server_ready{node=\"pi-3\"}", "1"),
         ("quorum_kubernetes_node_matches{node=\"pi-2\"}", "1"),
         ("quorum_kubernetes_minor_version{node=\"pi-4\"}", "31"),
     ] {
-        assert_eq!(role.value(at(0), series).as_deref(), Some(value), "{series}");
+        assert_eq!(
+            role.value(at(0), series).as_deref(),
+            Some(value),
+            "{series}"
+        );
     }
     let expected = "
 Kubernetes
@@ -107,13 +143,22 @@ fn a_voter_with_the_label_of_a_worker_is_reported_and_stays_a_voter() {
     let setup = setup(true);
     lock(&setup.api).1[2] = node(3, "worker", "v1.32.3");
     lock(&setup.api).1[3] = node(4, "controlplane", "v1.32.3");
-    assert!(setup.ask("pi-3", 3).1.contains("working voters left without it: 2 of 3"));
+    assert!(
+        setup
+            .ask("pi-3", 3)
+            .1
+            .contains("working voters left without it: 2 of 3")
+    );
     let label = "object=\"pi-3\",label=\"node.kubernetes.io/microk8s-worker\"";
     for series in [
         &format!("quorum_kubernetes_wrong_label{{node=\"pi-3\",duty=\"control_plane\",{label}}}"),
         "quorum_kubernetes_node_mismatch{node=\"pi-4\",reason=\"no_member\"}",
     ] {
-        assert_eq!(setup.role.value(at(3), series).as_deref(), Some("1"), "{series}");
+        assert_eq!(
+            setup.role.value(at(3), series).as_deref(),
+            Some("1"),
+            "{series}"
+        );
     }
 }
 
@@ -122,16 +167,41 @@ fn an_api_server_that_was_down_must_run_for_a_minute() {
     let setup = setup(true);
     lock(&setup.api).0 = 0;
     let (status, sentence) = setup.ask("pi-3", 3);
-    assert!(status == 409 && sentence.contains("Kubernetes does not run on pi-1"), "{sentence}");
+    assert!(
+        status == 409 && sentence.contains("Kubernetes does not run on pi-1"),
+        "{sentence}"
+    );
     assert_eq!(setup.role.value(at(3), "quorum_ha").as_deref(), Some("1"));
-    assert_eq!(setup.role.value(at(3), "quorum_worker_info{node=\"pi-4\"}").as_deref(), Some("1"));
-    assert_eq!(setup.role.value(at(3), "quorum_kubernetes_node_ready{node=\"pi-1\"}"), None);
-    let fault = setup.role.value(at(3), "quorum_api_server_fault{node=\"pi-2\",reason=\"down\"}");
+    assert_eq!(
+        setup
+            .role
+            .value(at(3), "quorum_worker_info{node=\"pi-4\"}")
+            .as_deref(),
+        Some("1")
+    );
+    assert_eq!(
+        setup
+            .role
+            .value(at(3), "quorum_kubernetes_node_ready{node=\"pi-1\"}"),
+        None
+    );
+    let fault = setup.role.value(
+        at(3),
+        "quorum_api_server_fault{node=\"pi-2\",reason=\"down\"}",
+    );
     assert_eq!(fault.as_deref(), Some("1"));
     lock(&setup.api).0 = 500;
-    assert!(setup.ask("pi-3", 6).1.contains("Kubernetes cannot use the datastore on pi-1"));
+    assert!(
+        setup
+            .ask("pi-3", 6)
+            .1
+            .contains("Kubernetes cannot use the datastore on pi-1")
+    );
     lock(&setup.api).0 = 200;
-    assert_eq!([10, 69, 70].map(|second| setup.ask("pi-3", second).0), [503, 503, 200]);
+    assert_eq!(
+        [10, 69, 70].map(|second| setup.ask("pi-3", second).0),
+        [503, 503, 200]
+    );
 }
 
 #[test]
@@ -148,13 +218,24 @@ fn what_cannot_be_asked_is_unknown_and_not_down() {
     let setup = setup(true);
     lock(&setup.api).0 = 401;
     let (status, sentence) = setup.ask("pi-3", 3);
-    assert!(status == 503 && sentence.contains("proxy.crt is not accepted"), "{sentence}");
-    assert_eq!(setup.role.value(at(3), "quorum_api_server_ready{node=\"pi-1\"}"), None);
+    assert!(
+        status == 503 && sentence.contains("proxy.crt is not accepted"),
+        "{sentence}"
+    );
+    assert_eq!(
+        setup
+            .role
+            .value(at(3), "quorum_api_server_ready{node=\"pi-1\"}"),
+        None
+    );
     assert!(setup.role.run(KUBERNETES_POLL, at(3)).is_err());
     lock(&setup.api).0 = 200;
     setup.snap.write("certs/proxy.key", "secret");
     let (status, sentence) = setup.ask("pi-3", 6);
-    assert!(status == 503 && sentence.contains("{kubernetes: false}") && !sentence.contains("secret"), "{sentence}");
+    assert!(
+        status == 503 && sentence.contains("{kubernetes: false}") && !sentence.contains("secret"),
+        "{sentence}"
+    );
 }
 
 #[test]
@@ -163,7 +244,12 @@ fn an_old_reading_gives_no_yes() {
     for source in [RAFT_POLL, EXPORTERS_POLL, DQLITE_POLL] {
         setup.role.run(source, at(50)).unwrap();
     }
-    let safe = |second| setup.role.value(at(second), "quorum_safe_to_stop{node=\"pi-3\",member=\"3\"}");
+    let safe = |second| {
+        setup.role.value(
+            at(second),
+            "quorum_safe_to_stop{node=\"pi-3\",member=\"3\"}",
+        )
+    };
     assert_eq!(safe(50), None);
     setup.role.run_all(at(51));
     assert_eq!(safe(51).as_deref(), Some("1"));

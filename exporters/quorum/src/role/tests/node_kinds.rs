@@ -19,14 +19,19 @@ fn single() -> (FakeCluster, Snap, TestRole) {
 /// The families on the page whose names begin with `quorum_`.
 fn families(role: &TestRole, now: Timestamp) -> BTreeSet<String> {
     let page = role.page(now);
-    page.lines().filter_map(|line| Some(line.strip_prefix("quorum_")?.split_once('{')?.0.to_owned())).collect()
+    page.lines()
+        .filter_map(|line| Some(line.strip_prefix("quorum_")?.split_once('{')?.0.to_owned()))
+        .collect()
 }
 
 fn certificates(role: &TestRole, now: Timestamp) -> String {
     let page = role.page(now);
-    let lines = page.lines().filter(|line| line.starts_with("quorum_certificate_not_after"));
-    let files: BTreeSet<&str> =
-        lines.filter_map(|line| Some(line.split_once("file=\"")?.1.split_once(".crt")?.0)).collect();
+    let lines = page
+        .lines()
+        .filter(|line| line.starts_with("quorum_certificate_not_after"));
+    let files: BTreeSet<&str> = lines
+        .filter_map(|line| Some(line.split_once("file=\"")?.1.split_once(".crt")?.0))
+        .collect();
     Vec::from_iter(files).join(" ")
 }
 
@@ -34,13 +39,17 @@ fn certificates(role: &TestRole, now: Timestamp) -> String {
 fn lost_sources(role: &TestRole, now: Timestamp) -> Vec<String> {
     let rows = role.role.results().health(now).into_iter();
     let lost = rows.filter(|row| row.last_success.is_some_and(|last| last != now));
-    lost.map(|row| format!("{} {}", row.source, row.item)).collect()
+    lost.map(|row| format!("{} {}", row.source, row.item))
+        .collect()
 }
 
 #[test]
 fn a_member_reports_its_datastore_and_all_its_certificates() {
-    for (roles, own) in [(&[Voter][..], "voter"), (&[Voter; 3], "voter"), (&[Standby, Voter, Voter, Voter], "standby")]
-    {
+    for (roles, own) in [
+        (&[Voter][..], "voter"),
+        (&[Voter; 3], "voter"),
+        (&[Standby, Voter, Voter, Voter], "standby"),
+    ] {
         for is_strict in [false, true] {
             let cluster = FakeCluster::new(roles);
             let snap = Snap::install(&cluster);
@@ -53,10 +62,17 @@ fn a_member_reports_its_datastore_and_all_its_certificates() {
             let role = TestRole::new(&cluster, &config());
             role.run_all(at(0));
             assert_eq!(
-                role.value(at(0), &format!("quorum_own_member_info{{node=\"pi-1\",role=\"{own}\"}}")).unwrap(),
+                role.value(
+                    at(0),
+                    &format!("quorum_own_member_info{{node=\"pi-1\",role=\"{own}\"}}")
+                )
+                .unwrap(),
                 "1"
             );
-            assert_eq!(role.value(at(0), "quorum_ha").unwrap(), if roles.len() > 1 { "1" } else { "0" });
+            assert_eq!(
+                role.value(at(0), "quorum_ha").unwrap(),
+                if roles.len() > 1 { "1" } else { "0" }
+            );
             assert_eq!(
                 certificates(&role, at(0)),
                 "apiserver-kubelet-client ca client cluster controller front-proxy-ca front-proxy-client kubelet proxy scheduler server"
@@ -73,17 +89,28 @@ fn a_worker_has_no_numbers_of_its_old_folder_and_may_be_stopped() {
     let restarted = TestRole::new(&cluster, &config());
     for role in [&role, &restarted] {
         role.run_all(at(20));
-        let expected =
-            ["certificate_not_after_timestamp_seconds", "ha_reason", "safe_to_stop", "view_authority", "worker_info"];
+        let expected = [
+            "certificate_not_after_timestamp_seconds",
+            "ha_reason",
+            "safe_to_stop",
+            "view_authority",
+            "worker_info",
+        ];
         assert_eq!(Vec::from_iter(families(role, at(20))), expected);
         assert_eq!(certificates(role, at(20)), "ca.remote kubelet proxy");
         assert_eq!(lost_sources(role, at(20)), [""; 0]);
         assert_eq!(
             role.safe_to_stop("pi-1", at(20)),
-            (200, "Yes, pi-1 can be stopped: it is a worker and has no datastore.".into())
+            (
+                200,
+                "Yes, pi-1 can be stopped: it is a worker and has no datastore.".into()
+            )
         );
         let (status, sentence) = role.safe_to_stop("pi-2", at(20));
-        assert!(status == 503 && sentence.ends_with("run this on a node of the control plane."), "{sentence}");
+        assert!(
+            status == 503 && sentence.ends_with("run this on a node of the control plane."),
+            "{sentence}"
+        );
         assert!(role.role.explain(at(20)).contains("This node is a worker"));
     }
 }
@@ -96,7 +123,10 @@ fn a_worker_that_has_left_is_a_cluster_of_its_own_again() {
     role.run_all(at(20));
     snap.leave_as_worker();
     role.run_all(at(40));
-    assert_eq!((families(&role, at(40)), certificates(&role, at(40))), before);
+    assert_eq!(
+        (families(&role, at(40)), certificates(&role, at(40))),
+        before
+    );
     assert_eq!(lost_sources(&role, at(40)), [""; 0]);
     assert_eq!(role.safe_to_stop("pi-1", at(40)).0, 409);
 }
@@ -108,7 +138,12 @@ fn without_the_addon_the_old_folder_is_no_lost_quorum() {
     cluster.kill(0);
     role.run_all(at(20));
     let page = role.page(at(20));
-    for family in ["quorum_margin", "quorum_leader_confirmed", "quorum_raft_last_index", "quorum_store_writable"] {
+    for family in [
+        "quorum_margin",
+        "quorum_leader_confirmed",
+        "quorum_raft_last_index",
+        "quorum_store_writable",
+    ] {
         assert!(!page.contains(family), "{page}");
     }
     assert!(!certificates(&role, at(20)).contains("cluster"));
@@ -133,26 +168,48 @@ fn a_member_that_is_down_names_the_cause() {
     type Fault = fn(&FakeCluster, &Snap);
     let gap: Fault = |cluster, _| {
         let segment = cluster.backend().join("0000000000000001-0000000000000010");
-        fs::copy(segment, cluster.backend().join("0000000000000021-0000000000000030")).unwrap();
+        fs::copy(
+            segment,
+            cluster.backend().join("0000000000000021-0000000000000030"),
+        )
+        .unwrap();
     };
     let cases: [(Fault, &str, &str); 3] = [
-        (|_, snap| snap.stop(), "stopped", "run `microk8s start` there"),
-        (|_, snap| snap.write("var/lock/low-memory-guard.lock", ""), "low_memory", "too little memory"),
+        (
+            |_, snap| snap.stop(),
+            "stopped",
+            "run `microk8s start` there",
+        ),
+        (
+            |_, snap| snap.write("var/lock/low-memory-guard.lock", ""),
+            "low_memory",
+            "too little memory",
+        ),
         (gap, "log_gap", "the log of pi-1 has a gap"),
     ];
     for (fault, cause, words) in cases {
         let (cluster, snap, role) = single();
         fault(&cluster, &snap);
         role.run_all(at(3));
-        assert!(!role.page(at(3)).contains("quorum_member_down_cause"), "it still responds");
+        assert!(
+            !role.page(at(3)).contains("quorum_member_down_cause"),
+            "it still responds"
+        );
         cluster.kill(0);
         role.run_all(at(6));
         assert_eq!(
-            role.value(at(6), &format!("quorum_member_down_cause{{node=\"pi-1\",cause=\"{cause}\"}}")).unwrap(),
+            role.value(
+                at(6),
+                &format!("quorum_member_down_cause{{node=\"pi-1\",cause=\"{cause}\"}}")
+            )
+            .unwrap(),
             "1"
         );
         let text = role.role.explain(at(6));
-        assert!(text.contains(words) && !text.contains("Start the nodes"), "{text}");
+        assert!(
+            text.contains(words) && !text.contains("Start the nodes"),
+            "{text}"
+        );
     }
 }
 
@@ -161,9 +218,20 @@ fn the_cause_that_another_exporter_reports_is_named() {
     let mut cluster = FakeCluster::three();
     cluster.kill(2);
     cluster.exporter(2, |report| report.down_cause = Some("log_gap".into()));
-    cluster.exporter(1, |report| report.down_cause = Some("of a later release".into()));
+    cluster.exporter(1, |report| {
+        report.down_cause = Some("of a later release".into())
+    });
     let role = TestRole::new(&cluster, &cluster.config());
     role.run_all(at(0));
-    assert_eq!(role.page(at(0)).matches("\nquorum_member_down_cause").count(), 1);
-    assert!(role.role.explain(at(0)).contains("Not responding: the log of pi-3 has a gap"));
+    assert_eq!(
+        role.page(at(0))
+            .matches("\nquorum_member_down_cause")
+            .count(),
+        1
+    );
+    assert!(
+        role.role
+            .explain(at(0))
+            .contains("Not responding: the log of pi-3 has a gap")
+    );
 }

@@ -1,4 +1,5 @@
-//! Golden files of the metrics page and of `explain`. Review each change, and accept it with `cargo xtask generate`.
+//! Golden files of the metrics page and of `explain`. Review each change, and accept it with
+//! `cargo xtask generate`.
 
 use std::collections::BTreeSet;
 
@@ -16,20 +17,32 @@ const VARYING: &[&str] = &[
     "quorum_store_size_bytes",
 ];
 
-/// The text without what differs from run to run: ports, times, certificates and the machine's disk.
+/// The text without what differs from run to run: ports, times, certificates and the machine's
+/// disk.
 fn normalized(text: &str, cluster: &FakeCluster, nodes: usize) -> String {
     let mut text = text.to_owned();
     for number in 0..nodes {
-        text = text.replace(&cluster.address(number), &format!("10.0.0.{}:19001", number + 1));
+        text = text.replace(
+            &cluster.address(number),
+            &format!("10.0.0.{}:19001", number + 1),
+        );
     }
     text = text.replace(&cluster.root().display().to_string(), "ROOT");
-    let lines = text.lines().map(|line| match line.split_once("fingerprint=\"") {
-        Some((before, _)) => format!("{before}fingerprint=\"…\"}} 1"),
-        None if VARYING.iter().any(|name| line.starts_with(&format!("{name}{{"))) => {
-            format!("{} …", line.rsplit_once(' ').map_or("", |(series, _)| series))
-        }
-        None => without_times(line),
-    });
+    let lines = text
+        .lines()
+        .map(|line| match line.split_once("fingerprint=\"") {
+            Some((before, _)) => format!("{before}fingerprint=\"…\"}} 1"),
+            None if VARYING
+                .iter()
+                .any(|name| line.starts_with(&format!("{name}{{"))) =>
+            {
+                format!(
+                    "{} …",
+                    line.rsplit_once(' ').map_or("", |(series, _)| series)
+                )
+            }
+            None => without_times(line),
+        });
     lines.map(|line| line + "\n").collect()
 }
 
@@ -58,13 +71,25 @@ fn states() -> Vec<(&'static str, FakeCluster, usize)> {
         let disk = report.disk.as_mut().unwrap();
         (disk.open_segments, disk.free_bytes) = (0, Some(0));
     });
-    let down = FakeCluster::new(&[Member::Voter, Member::Voter, Member::Voter, Member::Standby, Member::Spare]);
+    let down = FakeCluster::new(&[
+        Member::Voter,
+        Member::Voter,
+        Member::Voter,
+        Member::Standby,
+        Member::Spare,
+    ]);
     down.kill(2);
     let lost = FakeCluster::three();
     (1..3).for_each(|number| lost.kill(number));
     lost.lead(None);
     let two = FakeCluster::new(&[Member::Spare, Member::Voter]);
-    vec![("healthy", healthy, 3), ("full-disk", full, 3), ("voter-down", down, 5), ("lost", lost, 3), ("two", two, 2)]
+    vec![
+        ("healthy", healthy, 3),
+        ("full-disk", full, 3),
+        ("voter-down", down, 5),
+        ("lost", lost, 3),
+        ("two", two, 2),
+    ]
 }
 
 /// The role after two rounds, so that the page also has what needs time.
@@ -115,9 +140,18 @@ const NOT_SHOWN: &[&str] = &[
 
 #[test]
 fn every_family_is_on_the_page_of_some_state() {
-    let pages: String = states().iter().map(|(_, cluster, _)| after_two_rounds(cluster).page(at(4))).collect();
-    let shown: BTreeSet<&str> =
-        pages.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()).collect();
-    let missing: Vec<_> = TABLE.iter().map(|family| family.name).filter(|name| !shown.contains(name)).collect();
+    let pages: String = states()
+        .iter()
+        .map(|(_, cluster, _)| after_two_rounds(cluster).page(at(4)))
+        .collect();
+    let shown: BTreeSet<&str> = pages
+        .lines()
+        .filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next())
+        .collect();
+    let missing: Vec<_> = TABLE
+        .iter()
+        .map(|family| family.name)
+        .filter(|name| !shown.contains(name))
+        .collect();
     assert_eq!(missing, NOT_SHOWN);
 }

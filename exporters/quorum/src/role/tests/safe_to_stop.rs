@@ -17,7 +17,11 @@ fn each_answer_has_its_http_status() {
     for node in ["pi-1", "PI-1", "1", own.as_str(), &own.replace(':', "%3A")] {
         let (status, sentence) = role.safe_to_stop(node, at(0));
         assert_eq!(status, 200, "{sentence}");
-        assert!(sentence.starts_with("Yes, pi-1 can be stopped: working voters left without it: 2 of 3"), "{sentence}");
+        assert!(
+            sentence
+                .starts_with("Yes, pi-1 can be stopped: working voters left without it: 2 of 3"),
+            "{sentence}"
+        );
     }
     // The other exporters still reach it, so its state is unknown.
     cluster.kill(2);
@@ -27,7 +31,11 @@ fn each_answer_has_its_http_status() {
     let role = TestRole::new(&cluster, &config());
     role.run_all(at(3));
     assert_eq!(role.safe_to_stop("pi-1", at(3)).0, 409);
-    assert_eq!(role.value(at(4), "quorum_safe_to_stop{node=\"pi-1\",member=\"1\"}").as_deref(), Some("0"));
+    assert_eq!(
+        role.value(at(4), "quorum_safe_to_stop{node=\"pi-1\",member=\"1\"}")
+            .as_deref(),
+        Some("0")
+    );
 }
 
 /// Two voters that reached each other a while ago may not reach each other now.
@@ -36,12 +44,21 @@ fn an_old_report_of_a_link_is_not_used() {
     for (age, status) in [(900, 200), (16_000, 503)] {
         let mut cluster = FakeCluster::three();
         cluster.exporter(1, |_| ());
-        cluster.exporter(2, |report| report.peers.iter_mut().for_each(|peer| peer.age_milliseconds = age));
+        cluster.exporter(2, |report| {
+            report
+                .peers
+                .iter_mut()
+                .for_each(|peer| peer.age_milliseconds = age)
+        });
         let role = TestRole::new(&cluster, &cluster.config());
         role.run_all(at(0));
         let (found, sentence) = role.safe_to_stop("pi-1", at(0));
         assert_eq!(found, status, "{sentence}");
-        assert_eq!(sentence.contains("(pi-3 has not reported whether it reaches pi-2)"), status == 503, "{sentence}");
+        assert_eq!(
+            sentence.contains("(pi-3 has not reported whether it reaches pi-2)"),
+            status == 503,
+            "{sentence}"
+        );
     }
 }
 
@@ -52,12 +69,24 @@ fn a_full_disk_is_reported_until_dqlite_is_restarted() {
     cluster.exporter(1, |report| report.disk.as_mut().unwrap().last_index = 40);
     let role = TestRole::new(&cluster, &cluster.config());
     let open_segments = ["open-1", "open-2", "open-3"].map(|name| cluster.backend().join(name));
-    let content = open_segments.clone().map(|path| bounded::read(&path, 1 << 20).unwrap());
-    let was_full = |role: &TestRole, now| role.get("/v1/quorum", at(now)).unwrap().1.contains("\"was_full\":true");
+    let content = open_segments
+        .clone()
+        .map(|path| bounded::read(&path, 1 << 20).unwrap());
+    let was_full = |role: &TestRole, now| {
+        role.get("/v1/quorum", at(now))
+            .unwrap()
+            .1
+            .contains("\"was_full\":true")
+    };
     role.run_all(at(0));
-    open_segments.iter().for_each(|path| std::fs::remove_file(path).unwrap());
+    open_segments
+        .iter()
+        .for_each(|path| std::fs::remove_file(path).unwrap());
     (1..16).for_each(|round| role.run_all(at(3 * round)));
-    open_segments.iter().zip(&content).for_each(|(path, bytes)| std::fs::write(path, bytes).unwrap());
+    open_segments
+        .iter()
+        .zip(&content)
+        .for_each(|(path, bytes)| std::fs::write(path, bytes).unwrap());
     role.run_all(at(48));
     assert!(was_full(&role, 49));
     role.run_all(at(51));
@@ -79,11 +108,18 @@ fn one_reading_without_space_for_root_is_reported_after_there_is_space_again() {
         let role = TestRole::new(&cluster, &cluster.config());
         role.run_all(at(0));
         let mut store = DataFolder::new(&cluster.backend()).read().unwrap();
-        store.space = Ok(Space { free: 0, free_for_root, size: 1 << 35 });
+        store.space = Ok(Space {
+            free: 0,
+            free_for_root,
+            size: 1 << 35,
+        });
         lock(&role.role.shared.readings).add_store(at(1), Some(store));
         role.run_all(at(3));
         let (_, report) = role.get("/v1/quorum", at(4)).unwrap();
-        assert!(report.contains(&format!("\"was_full\":{was_full}")), "{report}");
+        assert!(
+            report.contains(&format!("\"was_full\":{was_full}")),
+            "{report}"
+        );
     }
 }
 
@@ -108,9 +144,13 @@ fn after_a_yes_no_other_node_gets_one() {
     (1..3).for_each(|number| cluster.exporter(number, |_| ()));
     let role = TestRole::new(&cluster, &cluster.config());
     role.run_all(at(0));
-    let answers = |role: &TestRole, now| ["pi-1", "pi-2", "pi-3"].map(|node| role.safe_to_stop(node, now).0);
+    let answers =
+        |role: &TestRole, now| ["pi-1", "pi-2", "pi-3"].map(|node| role.safe_to_stop(node, now).0);
     assert_eq!(answers(&role, at(0)), [200, 503, 503]);
-    assert_eq!(role.value(at(1), "quorum_safe_to_stop{node=\"pi-2\",member=\"2\"}"), None);
+    assert_eq!(
+        role.value(at(1), "quorum_safe_to_stop{node=\"pi-2\",member=\"2\"}"),
+        None
+    );
     // The approval expires if the node is not stopped.
     role.run_all(at(301));
     assert_eq!(role.safe_to_stop("pi-2", at(301)).0, 200);
@@ -134,11 +174,19 @@ fn an_approved_stop_is_remembered_over_a_restart_of_the_exporter() {
 fn a_stop_that_another_exporter_approved_counts_too() {
     let mut cluster = FakeCluster::three();
     let third = cluster.address(2);
-    cluster.exporter(1, |report| report.approved.push(ApprovedStopReport { address: third, age_milliseconds: 2_000 }));
+    cluster.exporter(1, |report| {
+        report.approved.push(ApprovedStopReport {
+            address: third,
+            age_milliseconds: 2_000,
+        })
+    });
     cluster.exporter(2, |_| ());
     let role = TestRole::new(&cluster, &cluster.config());
     role.run_all(at(0));
-    assert_eq!(["pi-1", "pi-2", "pi-3"].map(|node| role.safe_to_stop(node, at(0)).0), [503, 503, 200]);
+    assert_eq!(
+        ["pi-1", "pi-2", "pi-3"].map(|node| role.safe_to_stop(node, at(0)).0),
+        [503, 503, 200]
+    );
 }
 
 #[test]
@@ -155,17 +203,26 @@ fn an_approved_stop_ends_when_the_node_was_down_and_is_back() {
     assert_eq!(role.safe_to_stop("pi-1", at(6)).0, 200);
 }
 
-/// The link between two voters breaks. Only their exporters notice it, and only if they probe before they report.
+/// The link between two voters breaks. Only their exporters notice it, and only if they probe
+/// before they report.
 #[test]
 fn other_exporters_probe_before_they_report() {
     let mut cluster = FakeCluster::three();
     let third = cluster.address(2);
-    cluster.exporter_that_probes(1, |report| report.peers.iter_mut().for_each(|peer| peer.up &= peer.address != third));
+    cluster.exporter_that_probes(1, |report| {
+        report
+            .peers
+            .iter_mut()
+            .for_each(|peer| peer.up &= peer.address != third)
+    });
     cluster.exporter(2, |_| ());
     let role = TestRole::new(&cluster, &cluster.config());
     role.run_all(at(0));
     let (status, sentence) = role.safe_to_stop("pi-1", at(0));
-    assert!(status == 503 && sentence.contains("pi-3 does not respond to pi-2"), "{sentence}");
+    assert!(
+        status == 503 && sentence.contains("pi-3 does not respond to pi-2"),
+        "{sentence}"
+    );
 }
 
 #[test]
@@ -175,18 +232,31 @@ fn a_report_with_fresh_probes_has_no_old_answers() {
     let role = TestRole::new(&cluster, &config());
     role.run_all(at(0));
     let peers = |path: &str| {
-        let report: ExporterReport = serde_json::from_str(&role.get(path, at(3)).unwrap().1).unwrap();
+        let report: ExporterReport =
+            serde_json::from_str(&role.get(path, at(3)).unwrap().1).unwrap();
         report.peers.iter().map(|peer| peer.up).collect::<Vec<_>>()
     };
-    assert_eq!((peers("/v1/quorum").len(), peers("/v1/quorum?anew=1")), (3, vec![false]));
+    assert_eq!(
+        (peers("/v1/quorum").len(), peers("/v1/quorum?anew=1")),
+        (3, vec![false])
+    );
 }
 
 #[test]
 fn a_member_that_hangs_does_not_delay_the_report_about_the_others() {
     let cluster = FakeCluster::three();
-    let role = TestRole::new(&cluster, &Config { deadline: Span::seconds(10), ..config() });
+    let role = TestRole::new(
+        &cluster,
+        &Config {
+            deadline: Span::seconds(10),
+            ..config()
+        },
+    );
     role.run_all(at(0));
-    assert_eq!(role.fresh_probes_during(DQLITE_POLL, cluster.freeze(2), 2), [true; 2]);
+    assert_eq!(
+        role.fresh_probes_during(DQLITE_POLL, cluster.freeze(2), 2),
+        [true; 2]
+    );
 }
 
 /// The polls do not finish in time here.
@@ -197,7 +267,10 @@ fn a_yes_needs_readings_that_are_newer_than_the_request() {
     let role = TestRole::new(&cluster, &cluster.config());
     role.run_all(at(0));
     let (status, sentence) = role.safe_to_stop("pi-1", at(5));
-    assert!(status == 503 && sentence.contains("ask again"), "{sentence}");
+    assert!(
+        status == 503 && sentence.contains("ask again"),
+        "{sentence}"
+    );
 }
 
 #[test]
@@ -207,8 +280,14 @@ fn without_other_exporters_no_stop_is_safe() {
     role.run_all(at(0));
     let (status, sentence) = role.safe_to_stop("pi-1", at(0));
     assert_eq!(status, 503, "{sentence}");
-    assert!(sentence.contains("check that gjallarhorn-exporter is running on every node"), "{sentence}");
-    assert_eq!(role.value(at(1), "quorum_safe_to_stop{node=\"pi-1\",member=\"1\"}"), None);
+    assert!(
+        sentence.contains("check that gjallarhorn-exporter is running on every node"),
+        "{sentence}"
+    );
+    assert_eq!(
+        role.value(at(1), "quorum_safe_to_stop{node=\"pi-1\",member=\"1\"}"),
+        None
+    );
     assert_eq!(role.value(at(1), "quorum_ha").as_deref(), Some("1"));
 }
 
@@ -216,15 +295,28 @@ fn without_other_exporters_no_stop_is_safe() {
 fn old_probes_and_unknown_names_are_cannot_tell() {
     let cluster = FakeCluster::three();
     let role = TestRole::new(&cluster, &config());
-    assert!(role.safe_to_stop("pi-1", at(0)).1.contains("have not been asked"));
+    assert!(
+        role.safe_to_stop("pi-1", at(0))
+            .1
+            .contains("have not been asked")
+    );
     role.run_all(at(0));
     let (status, sentence) = role.safe_to_stop("pi-1", at(16));
-    assert!(status == 503 && sentence.contains("last asked 16 s ago"), "{sentence}");
+    assert!(
+        status == 503 && sentence.contains("last asked 16 s ago"),
+        "{sentence}"
+    );
     let (status, sentence) = role.safe_to_stop("pi-9", at(0));
-    assert!(status == 503 && sentence.contains("no member is known by that name; the members are "), "{sentence}");
+    assert!(
+        status == 503 && sentence.contains("no member is known by that name; the members are "),
+        "{sentence}"
+    );
     // All fake nodes have the same host.
     let (status, sentence) = role.safe_to_stop("127.0.0.1", at(0));
-    assert!(status == 503 && sentence.contains("the name fits several members: pi-1"), "{sentence}");
+    assert!(
+        status == 503 && sentence.contains("the name fits several members: pi-1"),
+        "{sentence}"
+    );
 }
 
 /// The configuration has its address.
@@ -236,7 +328,10 @@ fn a_former_member_is_named_as_such() {
     let role = TestRole::new(&cluster, &cluster.config());
     role.run_all(at(0));
     let (status, sentence) = role.safe_to_stop("pi-3", at(0));
-    let expected = format!("{} is not a member: it was removed, or never joined", cluster.address(2));
+    let expected = format!(
+        "{} is not a member: it was removed, or never joined",
+        cluster.address(2)
+    );
     assert!(status == 503 && sentence.contains(&expected), "{sentence}");
 }
 
@@ -264,7 +359,10 @@ async fn a_request_waits_for_a_complete_round_of_every_poll() {
     polls.finished(DQLITE_POLL, at(10), false);
     tokio::task::yield_now().await;
     assert!(!waiting.is_finished());
-    assert!(polls.take_request(DQLITE_POLL), "the next round must be complete");
+    assert!(
+        polls.take_request(DQLITE_POLL),
+        "the next round must be complete"
+    );
     polls.finished(DQLITE_POLL, at(10), true);
     assert!(waiting.await.unwrap());
     assert!(polls.wait_for_all(at(10), second).await);
@@ -277,9 +375,16 @@ async fn many_requests_share_a_round() {
     polls.finished(DQLITE_POLL, at(10), true);
     let requested = Timestamp::at(at(10).unix, at(10).monotonic + Duration::from_millis(50));
     let waiting = Arc::clone(&polls);
-    tokio::spawn(async move { waiting.wait_for_all(requested, Duration::from_secs(1)).await });
+    tokio::spawn(async move {
+        waiting
+            .wait_for_all(requested, Duration::from_secs(1))
+            .await
+    });
     tokio::time::sleep(Duration::from_millis(199)).await;
-    assert!(!polls.take_request(DQLITE_POLL), "there is a pause of 250 ms");
+    assert!(
+        !polls.take_request(DQLITE_POLL),
+        "there is a pause of 250 ms"
+    );
     tokio::time::sleep(Duration::from_millis(2)).await;
     assert!(polls.take_request(DQLITE_POLL));
 }
@@ -292,11 +397,24 @@ fn the_report_has_this_nodes_disk_and_the_peers_it_reaches() {
     role.run_all(at(0));
     let (status, body) = role.get("/v1/quorum", at(2)).unwrap();
     let report: ExporterReport = serde_json::from_str(&body).unwrap();
-    assert_eq!((status, report.cluster.as_str(), report.host.as_str()), (200, "home", "pi-1"));
+    assert_eq!(
+        (status, report.cluster.as_str(), report.host.as_str()),
+        (200, "home", "pi-1")
+    );
     assert_eq!(report.address, Some(cluster.address(0)));
     let disk = report.disk.unwrap();
-    assert_eq!((disk.last_index, disk.open_segments, disk.age_milliseconds), (12, 3, 2000));
-    let up = |number: usize| report.peers.iter().find(|peer| peer.address == cluster.address(number)).unwrap().up;
+    assert_eq!(
+        (disk.last_index, disk.open_segments, disk.age_milliseconds),
+        (12, 3, 2000)
+    );
+    let up = |number: usize| {
+        report
+            .peers
+            .iter()
+            .find(|peer| peer.address == cluster.address(number))
+            .unwrap()
+            .up
+    };
     assert_eq!([up(0), up(1), up(2)], [true, true, false]);
 }
 
@@ -305,7 +423,13 @@ fn the_report_has_this_nodes_disk_and_the_peers_it_reaches() {
 fn samples_of_a_slow_poll_stay_longer() {
     let cluster = FakeCluster::three();
     for (interval, seconds) in [(15, 59), (300, 899)] {
-        let role = TestRole::new(&cluster, &Config { files_interval: Span::seconds(interval), ..config() });
+        let role = TestRole::new(
+            &cluster,
+            &Config {
+                files_interval: Span::seconds(interval),
+                ..config()
+            },
+        );
         role.run_all(at(0));
         assert!(role.page(at(seconds)).contains("microk8s_lock{"));
         assert!(!role.page(at(seconds + 1)).contains("microk8s_lock{"));
@@ -318,7 +442,13 @@ fn snapd_is_asked_again_soon_after_a_failure() {
     let cluster = FakeCluster::three();
     let role = TestRole::new(&cluster, &config());
     let next = |expected: &str| {
-        assert_eq!(role.run(SNAPD_POLL, at(0)).map_err(|failure| failure.kind.word()).err().unwrap_or("ok"), expected);
+        assert_eq!(
+            role.run(SNAPD_POLL, at(0))
+                .map_err(|failure| failure.kind.word())
+                .err()
+                .unwrap_or("ok"),
+            expected
+        );
         role.interval(SNAPD_POLL).unwrap().as_secs()
     };
     assert_eq!(next("absent"), 600);

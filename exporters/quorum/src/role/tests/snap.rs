@@ -1,5 +1,5 @@
-//! The files of MicroK8s 1.32 around dqlite's data folder, and what each of its commands changes in them. The script that does so is
-//! named with each.
+//! The files of MicroK8s 1.32 around dqlite's data folder, and what each of its commands changes in
+//! them. The script that does so is named with each.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -35,19 +35,24 @@ impl Snap {
             symlink("8596", folder.join("current")).unwrap();
         }
         snap.lock(&["ha-cluster", "no-etcd", "no-flanneld", "no-apiserver-proxy"]);
-        snap.write("args/k8s-dqlite", "--storage-dir=${SNAP_DATA}/var/kubernetes/backend/\n");
+        snap.write(
+            "args/k8s-dqlite",
+            "--storage-dir=${SNAP_DATA}/var/kubernetes/backend/\n",
+        );
         ONE_YEAR.iter().for_each(|file| snap.issue(file, 2027));
         TEN_YEARS.iter().for_each(|file| snap.issue(file, 2036));
         snap
     }
 
-    /// The snap of the channel `1.32-strict` has the same folders. Only their group differs, `snap_microk8s`.
+    /// The snap of the channel `1.32-strict` has the same folders. Only their group differs,
+    /// `snap_microk8s`.
     pub(super) fn strict(&self) {
         let text = "name: microk8s\nversion: v1.32.3\nconfinement: strict\n";
         fs::write(self.0.join("snap/microk8s/current/meta/snap.yaml"), text).unwrap();
     }
 
-    /// `microk8s join`: the folder of the node's own cluster is moved aside (`scripts/wrappers/join.py`).
+    /// `microk8s join`: the folder of the node's own cluster is moved aside
+    /// (`scripts/wrappers/join.py`).
     pub(super) fn join(&self) {
         self.write(
             "var/kubernetes/backend.backup/info.yaml",
@@ -56,23 +61,31 @@ impl Snap {
         self.lock(&["no-cert-reissue"]);
     }
 
-    /// `microk8s join --worker`: the data folder and the certificates of the control plane stay, unused (`join.py`).
+    /// `microk8s join --worker`: the data folder and the certificates of the control plane stay,
+    /// unused (`join.py`).
     pub(super) fn join_as_worker(&self, api_server: &str) {
         self.lock(&["clustered.lock", "no-k8s-dqlite", "no-cert-reissue"]);
         self.unlock(&["no-apiserver-proxy"]);
-        ["ca.remote.crt", "kubelet.crt", "proxy.crt"].iter().for_each(|file| self.issue(file, 2036));
+        ["ca.remote.crt", "kubelet.crt", "proxy.crt"]
+            .iter()
+            .for_each(|file| self.issue(file, 2036));
         let servers = format!("{{loadBalancer: {{servers: [{{address: '{api_server}'}}]}}}}");
-        self.write("args/traefik/provider.yaml", &format!("tcp: {{services: {{kube-apiserver: {servers}}}}}\n"));
+        self.write(
+            "args/traefik/provider.yaml",
+            &format!("tcp: {{services: {{kube-apiserver: {servers}}}}}\n"),
+        );
     }
 
-    /// `microk8s leave` on a worker: it is a cluster of its own again (`scripts/wrappers/leave.py`).
+    /// `microk8s leave` on a worker: it is a cluster of its own again
+    /// (`scripts/wrappers/leave.py`).
     pub(super) fn leave_as_worker(&self) {
         self.unlock(&["clustered.lock", "no-k8s-dqlite", "no-cert-reissue"]);
         self.lock(&["no-apiserver-proxy"]);
         fs::remove_file(self.data("certs/ca.remote.crt")).unwrap();
     }
 
-    /// `microk8s disable ha-cluster`: the data folder stays, unused (`upgrade-scripts/002-switch-to-flannel-etcd`).
+    /// `microk8s disable ha-cluster`: the data folder stays, unused
+    /// (`upgrade-scripts/002-switch-to-flannel-etcd`).
     pub(super) fn disable_ha(&self) {
         self.unlock(&["ha-cluster", "no-etcd", "no-flanneld"]);
         self.lock(&["no-k8s-dqlite"]);
@@ -83,9 +96,13 @@ impl Snap {
         self.lock(&["stopped.lock"]);
     }
 
-    /// `snap refresh`, as a pod sees it that was started before: the new revision is mounted only on the host.
+    /// `snap refresh`, as a pod sees it that was started before: the new revision is mounted only
+    /// on the host.
     pub(super) fn refresh_outside_the_pod(&self) {
-        let (data, snap) = (self.0.join("var/snap/microk8s"), self.0.join("snap/microk8s"));
+        let (data, snap) = (
+            self.0.join("var/snap/microk8s"),
+            self.0.join("snap/microk8s"),
+        );
         fs::rename(data.join("8596"), data.join("8612")).unwrap();
         fs::create_dir(snap.join("8612")).unwrap();
         for current in [data.join("current"), snap.join("current")] {
@@ -95,17 +112,22 @@ impl Snap {
     }
 
     fn issue(&self, file: &str, until: i32) {
-        let end = |params: &mut rcgen::CertificateParams| params.not_after = date_time_ymd(until, 1, 1);
+        let end =
+            |params: &mut rcgen::CertificateParams| params.not_after = date_time_ymd(until, 1, 1);
         let pair = ClusterCertificate::with_params(KeyPair::generate().unwrap(), "pi-1", end);
         self.write(&format!("certs/{file}"), &pair.certificate.pem());
     }
 
     fn lock(&self, names: &[&str]) {
-        names.iter().for_each(|name| self.write(&format!("var/lock/{name}"), ""));
+        names
+            .iter()
+            .for_each(|name| self.write(&format!("var/lock/{name}"), ""));
     }
 
     fn unlock(&self, names: &[&str]) {
-        names.iter().for_each(|name| fs::remove_file(self.data("var/lock").join(name)).unwrap());
+        names
+            .iter()
+            .for_each(|name| fs::remove_file(self.data("var/lock").join(name)).unwrap());
     }
 
     pub(super) fn write(&self, file: &str, text: &str) {

@@ -1,7 +1,7 @@
 //! One TLS connection to a peer, and the requests on it.
 //!
-//! The system's resolver cannot be interrupted, so it runs on a thread of its own. If a lookup takes too long, the next probe
-//! waits for the same lookup instead of starting another.
+//! The system's resolver cannot be interrupted, so it runs on a thread of its own. If a lookup
+//! takes too long, the next probe waits for the same lookup instead of starting another.
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::sync::Arc;
@@ -28,7 +28,10 @@ pub(super) struct Connection {
 }
 
 /// Connects to the first address that accepts. Each address has an equal share of the time.
-pub(crate) async fn connect_first(addresses: &[SocketAddr], limit: Duration) -> Result<TcpStream, ProbeError> {
+pub(crate) async fn connect_first(
+    addresses: &[SocketAddr],
+    limit: Duration,
+) -> Result<TcpStream, ProbeError> {
     let share = limit / u32::try_from(addresses.len()).unwrap_or(1).max(1);
     let mut last = ProbeError::timeout(Step::Connect);
     for address in addresses {
@@ -51,9 +54,15 @@ impl Connection {
         let _ = stream.set_nodelay(true);
         let connector = TlsConnector::from(Arc::clone(&identity.tls));
         let handshake = connector.connect(identity.server_name.clone(), stream);
-        let stream = timeout(limit, handshake).await.map_err(|_| ProbeError::timeout(Step::Tls))?;
+        let stream = timeout(limit, handshake)
+            .await
+            .map_err(|_| ProbeError::timeout(Step::Tls))?;
         let stream = stream.map_err(|error| ProbeError::io(Step::Tls, &error))?;
-        Ok(Connection { stream, identity: Arc::clone(identity), hello_sent: false })
+        Ok(Connection {
+            stream,
+            identity: Arc::clone(identity),
+            hello_sent: false,
+        })
     }
 
     /// Whether it was opened with this identity, and not with one that was replaced since.
@@ -74,15 +83,23 @@ impl Connection {
         Ok((head, body, began.elapsed()))
     }
 
-    async fn exchange(&mut self, request: Request, step: Step) -> Result<(Head, Vec<u8>), ProbeError> {
+    async fn exchange(
+        &mut self,
+        request: Request,
+        step: Step,
+    ) -> Result<(Head, Vec<u8>), ProbeError> {
         let failed = |error: io::Error| ProbeError::io(step, &error);
         let hello = if self.hello_sent { &[][..] } else { &HELLO };
-        self.stream.write_all(&[hello, &request.encoded()].concat()).await.map_err(failed)?;
+        self.stream
+            .write_all(&[hello, &request.encoded()].concat())
+            .await
+            .map_err(failed)?;
         self.hello_sent = true;
         self.stream.flush().await.map_err(failed)?;
         let mut head = [0; HEAD_BYTES];
         self.stream.read_exact(&mut head).await.map_err(failed)?;
-        let head = Head::decode(head).map_err(|error| ProbeError::invalid_response(step, &error))?;
+        let head =
+            Head::decode(head).map_err(|error| ProbeError::invalid_response(step, &error))?;
         let mut body = vec![0; head.body_bytes];
         self.stream.read_exact(&mut body).await.map_err(failed)?;
         Ok((head, body))
@@ -100,7 +117,9 @@ type Resolve = dyn Fn(&str) -> io::Result<Vec<SocketAddr>> + Send + Sync;
 
 impl Resolver {
     /// Another resolver than the system's.
-    pub fn new(resolve: impl Fn(&str) -> io::Result<Vec<SocketAddr>> + Send + Sync + 'static) -> Resolver {
+    pub fn new(
+        resolve: impl Fn(&str) -> io::Result<Vec<SocketAddr>> + Send + Sync + 'static,
+    ) -> Resolver {
         Resolver(Arc::new(resolve))
     }
 }
@@ -108,9 +127,16 @@ impl Resolver {
 impl Default for Resolver {
     /// The system's resolver.
     fn default() -> Resolver {
-        Resolver::new(|address| match address.rsplit_once(':').map(|(host, port)| (host, port.parse())) {
-            Some((host, Ok(port))) if !host.starts_with('[') => gjallarhorn_client::addresses(host, port),
-            _ => Ok(address.to_socket_addrs()?.collect()),
+        Resolver::new(|address| {
+            match address
+                .rsplit_once(':')
+                .map(|(host, port)| (host, port.parse()))
+            {
+                Some((host, Ok(port))) if !host.starts_with('[') => {
+                    gjallarhorn_client::addresses(host, port)
+                }
+                _ => Ok(address.to_socket_addrs()?.collect()),
+            }
         })
     }
 }
@@ -122,7 +148,8 @@ impl fmt::Debug for Resolver {
 }
 
 /// The threads that resolve host names.
-static LOOKUPS: gjallarhorn_client::Blocking = gjallarhorn_client::Blocking::new("quorum-lookup", 4);
+static LOOKUPS: gjallarhorn_client::Blocking =
+    gjallarhorn_client::Blocking::new("quorum-lookup", 4);
 
 /// The lookup of one peer, if it has not finished yet.
 #[derive(Debug, Default)]
@@ -147,9 +174,15 @@ impl Lookup {
             self.0 = Some(running);
             return Err(failed("the lookup takes too long"));
         };
-        let mut found = found.map_err(|_| failed("the lookup failed"))?.map_err(|error| failed(error.to_string()))?;
+        let mut found = found
+            .map_err(|_| failed("the lookup failed"))?
+            .map_err(|error| failed(error.to_string()))?;
         found.truncate(MAX_ADDRESSES);
-        if found.is_empty() { Err(failed("the name has no address")) } else { Ok(found) }
+        if found.is_empty() {
+            Err(failed("the name has no address"))
+        } else {
+            Ok(found)
+        }
     }
 }
 

@@ -48,7 +48,13 @@ pub struct ProbeError {
 
 impl fmt::Display for ProbeError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}: {}: {}", self.step.action(), self.kind.word(), self.detail)
+        write!(
+            out,
+            "{}: {}: {}",
+            self.step.action(),
+            self.kind.word(),
+            self.detail
+        )
     }
 }
 
@@ -56,7 +62,11 @@ impl std::error::Error for ProbeError {}
 
 impl ProbeError {
     pub(crate) fn new(kind: PeerFailure, step: Step, detail: impl Into<String>) -> ProbeError {
-        ProbeError { kind, step, detail: detail.into() }
+        ProbeError {
+            kind,
+            step,
+            detail: detail.into(),
+        }
     }
 
     /// A step took too long.
@@ -66,7 +76,10 @@ impl ProbeError {
 
     /// An I/O error, which may contain a TLS error.
     pub(crate) fn io(step: Step, error: &io::Error) -> ProbeError {
-        match error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>()) {
+        match error
+            .get_ref()
+            .and_then(|inner| inner.downcast_ref::<rustls::Error>())
+        {
             Some(error) => ProbeError::new(tls_failure(error), step, error.to_string()),
             None => ProbeError::new(io_failure(error.kind()), step, error.to_string()),
         }
@@ -108,7 +121,9 @@ fn certificate_failure(reason: &CertificateError) -> PeerFailure {
         | CertificateError::ExpiredContext { .. }
         | CertificateError::NotValidYet
         | CertificateError::NotValidYetContext { .. } => PeerFailure::TlsExpired,
-        CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => PeerFailure::TlsName,
+        CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
+            PeerFailure::TlsName
+        }
         _ => PeerFailure::TlsUntrusted,
     }
 }
@@ -136,16 +151,47 @@ mod tests {
     #[test]
     fn io_and_tls_errors_have_their_kind() {
         let kind = |error: io::Error| ProbeError::io(Step::Connect, &error).kind;
-        assert_eq!(kind(io::ErrorKind::ConnectionRefused.into()), PeerFailure::Refused);
-        assert_eq!(kind(io::ErrorKind::HostUnreachable.into()), PeerFailure::Unreachable);
-        assert_eq!(kind(io::ErrorKind::UnexpectedEof.into()), PeerFailure::Reset);
+        assert_eq!(
+            kind(io::ErrorKind::ConnectionRefused.into()),
+            PeerFailure::Refused
+        );
+        assert_eq!(
+            kind(io::ErrorKind::HostUnreachable.into()),
+            PeerFailure::Unreachable
+        );
+        assert_eq!(
+            kind(io::ErrorKind::UnexpectedEof.into()),
+            PeerFailure::Reset
+        );
         let tls = |error: rustls::Error| kind(io::Error::new(io::ErrorKind::InvalidData, error));
-        assert_eq!(tls(rustls::Error::AlertReceived(AlertDescription::UnknownCA)), PeerFailure::TlsUntrusted);
-        assert_eq!(tls(rustls::Error::AlertReceived(AlertDescription::CertificateExpired)), PeerFailure::TlsExpired);
-        assert_eq!(tls(rustls::Error::AlertReceived(AlertDescription::HandshakeFailure)), PeerFailure::Protocol);
-        assert_eq!(tls(CertificateError::NotValidYet.into()), PeerFailure::TlsExpired);
-        assert_eq!(tls(CertificateError::NotValidForName.into()), PeerFailure::TlsName);
-        assert_eq!(tls(CertificateError::BadSignature.into()), PeerFailure::TlsUntrusted);
+        assert_eq!(
+            tls(rustls::Error::AlertReceived(AlertDescription::UnknownCA)),
+            PeerFailure::TlsUntrusted
+        );
+        assert_eq!(
+            tls(rustls::Error::AlertReceived(
+                AlertDescription::CertificateExpired
+            )),
+            PeerFailure::TlsExpired
+        );
+        assert_eq!(
+            tls(rustls::Error::AlertReceived(
+                AlertDescription::HandshakeFailure
+            )),
+            PeerFailure::Protocol
+        );
+        assert_eq!(
+            tls(CertificateError::NotValidYet.into()),
+            PeerFailure::TlsExpired
+        );
+        assert_eq!(
+            tls(CertificateError::NotValidForName.into()),
+            PeerFailure::TlsName
+        );
+        assert_eq!(
+            tls(CertificateError::BadSignature.into()),
+            PeerFailure::TlsUntrusted
+        );
     }
 
     #[test]

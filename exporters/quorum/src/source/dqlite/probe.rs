@@ -1,4 +1,5 @@
-//! One probe of one peer, on the open connection if there is one, and the pause after a failed probe.
+//! One probe of one peer, on the open connection if there is one, and the pause after a failed
+//! probe.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
@@ -70,19 +71,32 @@ impl Peer {
     fn failed(&mut self, error: &ProbeError, context: &ProbeContext) {
         self.connection = None;
         self.counters.failures[error.kind as usize] += 1;
-        self.backoff.failed(context.now, self.backoff.jitter(context.seed, &self.address));
+        self.backoff.failed(
+            context.now,
+            self.backoff.jitter(context.seed, &self.address),
+        );
     }
 
     fn last_result(&self, context: &ProbeContext) -> ProbeResult {
         let last = self.last.clone();
-        let (probed, outcome) = last.unwrap_or_else(|| (context.now, Err(ProbeError::timeout(Step::Connect))));
-        ProbeResult { address: self.address.clone(), probed, outcome, counters: self.counters }
+        let (probed, outcome) =
+            last.unwrap_or_else(|| (context.now, Err(ProbeError::timeout(Step::Connect))));
+        ProbeResult {
+            address: self.address.clone(),
+            probed,
+            outcome,
+            counters: self.counters,
+        }
     }
 
-    /// Sends the requests on the open connection. A node that was restarted has closed it, which says nothing about the
-    /// node now: only then the requests are sent again on a new connection.
+    /// Sends the requests on the open connection. A node that was restarted has closed it, which
+    /// says nothing about the node now: only then the requests are sent again on a new connection.
     async fn request_status(&mut self, context: &ProbeContext) -> Result<PeerStatus, ProbeError> {
-        if let Some(open) = self.connection.take().filter(|open| open.uses(&context.identity)) {
+        if let Some(open) = self
+            .connection
+            .take()
+            .filter(|open| open.uses(&context.identity))
+        {
             match self.send_requests(open, None, context).await {
                 Err(error) if error.kind == PeerFailure::Reset => {}
                 outcome => return outcome,
@@ -92,10 +106,16 @@ impl Peer {
         self.send_requests(new, Some(times), context).await
     }
 
-    async fn connect(&mut self, context: &ProbeContext) -> Result<(Connection, ConnectTimes), ProbeError> {
+    async fn connect(
+        &mut self,
+        context: &ProbeContext,
+    ) -> Result<(Connection, ConnectTimes), ProbeError> {
         let timeouts = &context.timeouts;
         let began = Instant::now();
-        let addresses = self.lookup.resolve(&self.address, &context.resolver, timeouts.resolve).await?;
+        let addresses = self
+            .lookup
+            .resolve(&self.address, &context.resolver, timeouts.resolve)
+            .await?;
         let resolved = Instant::now();
         self.counters.connects += 1;
         let stream = connect_first(&addresses, timeouts.connect).await?;
@@ -103,7 +123,14 @@ impl Peer {
         let connection = Connection::handshake(stream, &context.identity, timeouts.tls).await?;
         self.counters.handshakes += 1;
         let (resolve, connect) = (resolved - began, connected - resolved);
-        Ok((connection, ConnectTimes { resolve, connect, tls: connected.elapsed() }))
+        Ok((
+            connection,
+            ConnectTimes {
+                resolve,
+                connect,
+                tls: connected.elapsed(),
+            },
+        ))
     }
 
     /// Sends the three requests one after the other. The connection is kept if all succeed.
@@ -135,13 +162,19 @@ impl Peer {
 }
 
 impl PeerStatus {
-    fn add_response(&mut self, request: Request, head: wire::Head, body: &[u8]) -> Result<(), ResponseError> {
+    fn add_response(
+        &mut self,
+        request: Request,
+        head: wire::Head,
+        body: &[u8],
+    ) -> Result<(), ResponseError> {
         match request {
             Request::Leader => self.leader = wire::leader(head, body)?,
             Request::Cluster => self.members = wire::cluster(head, body)?,
             Request::Describe => {
                 self.description = match wire::description(head, body) {
-                    // A version that does not know the request answers with an error and keeps the connection.
+                    // A version that does not know the request answers with an error and keeps the
+                    // connection.
                     Err(ResponseError::Failure { .. }) => None,
                     description => Some(description?),
                 }
@@ -151,10 +184,11 @@ impl PeerStatus {
     }
 }
 
-/// The pause after the first failure. It is shorter than the poll's interval, so one lost packet does not matter in the
-/// next round.
+/// The pause after the first failure. It is shorter than the poll's interval, so one lost packet
+/// does not matter in the next round.
 const FIRST: Duration = Duration::from_secs(1);
-/// The longest pause, without jitter. A peer that is back is noticed within this time and a quarter.
+/// The longest pause, without jitter. A peer that is back is noticed within this time and a
+/// quarter.
 const LONGEST: Duration = Duration::from_secs(10);
 
 /// Consecutive failures of a peer.
@@ -166,10 +200,12 @@ struct Backoff {
 }
 
 impl Backoff {
-    /// Begins a pause at `now`. It doubles with every failure, and `jitter` (0 to 1) makes it up to a quarter longer,
-    /// so that not all nodes connect to a restarted one at the same moment.
+    /// Begins a pause at `now`. It doubles with every failure, and `jitter` (0 to 1) makes it up to
+    /// a quarter longer, so that not all nodes connect to a restarted one at the same moment.
     fn failed(&mut self, now: Timestamp, jitter: f64) {
-        let doubled = FIRST.saturating_mul(1 << self.failures.min(10)).min(LONGEST);
+        let doubled = FIRST
+            .saturating_mul(1 << self.failures.min(10))
+            .min(LONGEST);
         self.pause = doubled.mul_f64(1.0 + jitter.clamp(0.0, 1.0) / 4.0);
         self.failures = self.failures.saturating_add(1);
         self.since = now;
@@ -180,7 +216,8 @@ impl Backoff {
         *self = Backoff::default();
     }
 
-    /// Ends the pause now. After another failure the next pause is as long as if this had not happened.
+    /// Ends the pause now. After another failure the next pause is as long as if this had not
+    /// happened.
     fn end_pause(&mut self) {
         self.pause = Duration::ZERO;
     }
@@ -190,7 +227,8 @@ impl Backoff {
         self.failures == 0 || now.since(self.since) >= self.pause
     }
 
-    /// A number from 0 to 1 that differs between peers, between failures, and by `seed` between nodes.
+    /// A number from 0 to 1 that differs between peers, between failures, and by `seed` between
+    /// nodes.
     fn jitter(&self, seed: u64, address: &str) -> f64 {
         let mut hasher = DefaultHasher::new();
         (seed, address, self.failures).hash(&mut hasher);
@@ -212,15 +250,23 @@ mod tests {
         let mut backoff = Backoff::default();
         let pause = |_| {
             backoff.failed(at(0), jitter);
-            (0..20_000).find(|moment| backoff.is_over(at(*moment))).unwrap()
+            (0..20_000)
+                .find(|moment| backoff.is_over(at(*moment)))
+                .unwrap()
         };
         (0..8).map(pause).collect()
     }
 
     #[test]
     fn pauses_grow_to_a_limit_and_a_quarter() {
-        assert_eq!(pauses(0.0), [1000, 2000, 4000, 8000, 10_000, 10_000, 10_000, 10_000]);
-        assert_eq!(pauses(1.0), [1250, 2500, 5000, 10_000, 12_500, 12_500, 12_500, 12_500]);
+        assert_eq!(
+            pauses(0.0),
+            [1000, 2000, 4000, 8000, 10_000, 10_000, 10_000, 10_000]
+        );
+        assert_eq!(
+            pauses(1.0),
+            [1250, 2500, 5000, 10_000, 12_500, 12_500, 12_500, 12_500]
+        );
         assert_eq!(pauses(f64::INFINITY), pauses(1.0));
     }
 
@@ -251,7 +297,10 @@ mod tests {
         let all: Vec<_> = (0..100).map(jitter).collect();
         assert!(all.iter().all(|jitter| (0.0..=1.0).contains(jitter)));
         let early = all.iter().filter(|jitter| **jitter < 0.5).count();
-        assert!((30..70).contains(&early), "{early} of 100 in the first half");
+        assert!(
+            (30..70).contains(&early),
+            "{early} of 100 in the first half"
+        );
         assert_eq!(jitter(3).to_bits(), jitter(3).to_bits());
     }
 }

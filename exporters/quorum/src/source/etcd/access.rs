@@ -1,6 +1,8 @@
-//! Where etcd is, and the certificates for it: from the configuration, or from the files of MicroK8s, k3s or kubeadm.
+//! Where etcd is, and the certificates for it: from the configuration, or from the files of
+//! MicroK8s, k3s or kubeadm.
 //!
-//! k3s and kubeadm let only root read theirs. `setup` makes systemd hand copies to the service, as credentials.
+//! k3s and kubeadm let only root read theirs. `setup` makes systemd hand copies to the service, as
+//! credentials.
 
 #[cfg(test)]
 mod tests;
@@ -26,7 +28,8 @@ use crate::source::with_hint;
 
 /// Far more than any of these files has.
 const LIMIT_BYTES: usize = 64 * 1024;
-/// What a credential contains if systemd did not find its file. Without such a default the service would not start.
+/// What a credential contains if systemd did not find its file. Without such a default the service
+/// would not start.
 pub const NO_CREDENTIAL: &str = "none";
 /// Where k3s and kubeadm let etcd listen. k3s uses the second in a cluster with only IPv6.
 const LOOPBACK: &str = "https://127.0.0.1:2379,https://[::1]:2379";
@@ -38,11 +41,13 @@ pub struct Distribution {
     pub name: &'static str,
     /// What exists only on a host with a member. k3s has the certificates with SQLite too.
     marker: &'static str,
-    /// The authority, a client certificate, its key and, if there is one, the file with etcd's flags.
+    /// The authority, a client certificate, its key and, if there is one, the file with etcd's
+    /// flags.
     files: &'static [&'static str],
 }
 
-/// From k3s' `pkg/daemons/control/deps/deps.go` and `pkg/etcd/etcd.go`, and kubeadm's `app/constants/constants.go`.
+/// From k3s' `pkg/daemons/control/deps/deps.go` and `pkg/etcd/etcd.go`, and kubeadm's
+/// `app/constants/constants.go`.
 const DISTRIBUTIONS: [Distribution; 2] = [
     Distribution {
         name: "k3s",
@@ -69,38 +74,60 @@ impl Distribution {
     /// The one that has a member on the machine below `root`, as far as this user can see.
     #[must_use]
     pub fn installed(root: &Path) -> Option<&'static Distribution> {
-        DISTRIBUTIONS.iter().find(|one| below(root, one.marker).exists())
+        DISTRIBUTIONS
+            .iter()
+            .find(|one| below(root, one.marker).exists())
     }
 
     /// Each file that the exporter reads, after its name as a credential.
     pub fn credentials(&self) -> impl Iterator<Item = (String, &'static str)> {
-        self.files.iter().map(|path| (format!("{}-{}", self.name, path.rsplit('/').next().unwrap_or(path)), *path))
+        self.files.iter().map(|path| {
+            (
+                format!("{}-{}", self.name, path.rsplit('/').next().unwrap_or(path)),
+                *path,
+            )
+        })
     }
 
     /// Its files among the service's credentials, else in their own places.
     fn read(&self, root: &Path, environment: Environment<'_>) -> Result<Settings, Failure> {
         let folder = environment("CREDENTIALS_DIRECTORY").map(PathBuf::from);
-        let copies: Vec<_> = self.credentials().filter_map(|(name, _)| Some(folder.as_ref()?.join(name))).collect();
-        let has_copies = copies.first().is_some_and(|path| read(path).is_ok_and(|text| text.reveal() != NO_CREDENTIAL));
-        let paths = if has_copies { copies } else { self.files.iter().map(|path| below(root, path)).collect() };
+        let copies: Vec<_> = self
+            .credentials()
+            .filter_map(|(name, _)| Some(folder.as_ref()?.join(name)))
+            .collect();
+        let has_copies = copies
+            .first()
+            .is_some_and(|path| read(path).is_ok_and(|text| text.reveal() != NO_CREDENTIAL));
+        let paths = if has_copies {
+            copies
+        } else {
+            self.files.iter().map(|path| below(root, path)).collect()
+        };
         if !has_copies {
             let marker = below(root, self.marker);
-            marker.metadata().map_err(|error| Failure::io("find", &marker, error))?;
+            marker
+                .metadata()
+                .map_err(|error| Failure::io("find", &marker, error))?;
         }
         let flags = paths.get(3).and_then(|path| read(path).ok());
-        let urls = flags.and_then(|flags| flag(flags.reveal(), "--listen-client-urls").map(str::to_owned));
+        let urls =
+            flags.and_then(|flags| flag(flags.reveal(), "--listen-client-urls").map(str::to_owned));
         Ok(Settings {
             name: self.name,
             endpoints: endpoints(urls.as_deref().unwrap_or(LOOPBACK)),
             authority: Some(read(&paths[0])?),
             client: Some((read(&paths[1])?, read(&paths[2])?)),
-            advice: if has_copies { RESTART } else { "check whether its certificates have expired" },
+            advice: if has_copies {
+                RESTART
+            } else {
+                "check whether its certificates have expired"
+            },
         })
     }
 }
 
-const RESTART: &str =
-    "the service has copies of the certificates from its start, so restart it after they were renewed";
+const RESTART: &str = "the service has copies of the certificates from its start, so restart it after they were renewed";
 
 /// The endpoints and the content of the files.
 #[derive(Clone, PartialEq, Eq)]
@@ -120,11 +147,17 @@ impl fmt::Debug for Settings {
 }
 
 impl Settings {
-    /// Those of the configuration, else of MicroK8s if it is installed, else of another distribution. Blocks.
+    /// Those of the configuration, else of MicroK8s if it is installed, else of another
+    /// distribution. Blocks.
     ///
     /// # Errors
-    /// `absent` if there is no etcd; `denied` with the command that grants access; those of reading a file.
-    pub fn find(config: Option<&Etcd>, root: &Path, environment: Environment<'_>) -> Result<Settings, Failure> {
+    /// `absent` if there is no etcd; `denied` with the command that grants access; those of reading
+    /// a file.
+    pub fn find(
+        config: Option<&Etcd>,
+        root: &Path,
+        environment: Environment<'_>,
+    ) -> Result<Settings, Failure> {
         if let Some(config) = config {
             return Settings::configured(config, environment);
         }
@@ -132,18 +165,23 @@ impl Settings {
             return Settings::of_microk8s(root).map_err(with_hint);
         }
         let mut found = DISTRIBUTIONS.iter().map(|one| one.read(root, environment));
-        let found = found.find(|read| !read.as_ref().is_err_and(|failure| failure.kind == FailureKind::Absent));
+        let found = found.find(|read| {
+            !read
+                .as_ref()
+                .is_err_and(|failure| failure.kind == FailureKind::Absent)
+        });
         let found = found.unwrap_or_else(|| Err(Failure::new(FailureKind::Absent, "find", "etcd")));
         found.map_err(|failure| match failure.kind {
-            FailureKind::Denied => {
-                failure.because("if this host runs etcd, `sudo gjallarhorn-exporter setup` grants it")
-            }
+            FailureKind::Denied => failure
+                .because("if this host runs etcd, `sudo gjallarhorn-exporter setup` grants it"),
             _ => failure,
         })
     }
 
     fn configured(config: &Etcd, environment: Environment<'_>) -> Result<Settings, Failure> {
-        let read = |file: &Option<SecretFile>| file.as_ref().map(|file| file.read(environment)).transpose();
+        let read = |file: &Option<SecretFile>| {
+            file.as_ref().map(|file| file.read(environment)).transpose()
+        };
         Ok(Settings {
             name: "etcd",
             endpoints: config.endpoints.clone(),
@@ -157,12 +195,24 @@ impl Settings {
     fn of_microk8s(root: &Path) -> Result<Settings, Failure> {
         let flags = read(&below(root, DATA).join("args/kube-apiserver"))?;
         let value = |name| {
-            flag(flags.reveal(), name).map(|value| value.replace("${SNAP_DATA}", DATA).replace("$SNAP_DATA", DATA))
+            flag(flags.reveal(), name).map(|value| {
+                value
+                    .replace("${SNAP_DATA}", DATA)
+                    .replace("$SNAP_DATA", DATA)
+            })
         };
-        let file = |name| value(name).map(|path| read(&below(root, &path))).transpose();
+        let file = |name| {
+            value(name)
+                .map(|path| read(&below(root, &path)))
+                .transpose()
+        };
         let endpoints = endpoints(&value("--etcd-servers").unwrap_or_default());
         if endpoints.is_empty() {
-            return Err(Failure::new(FailureKind::Absent, "find", "a URL of etcd in args/kube-apiserver"));
+            return Err(Failure::new(
+                FailureKind::Absent,
+                "find",
+                "a URL of etcd in args/kube-apiserver",
+            ));
         }
         Ok(Settings {
             name: "microk8s",
@@ -176,9 +226,13 @@ impl Settings {
     /// The certificates that can be decoded, by their label.
     #[must_use]
     pub fn certificates(&self) -> Vec<(&'static str, Certificate)> {
-        let files = [(AUTHORITY, self.authority.as_ref()), (CLIENT, self.client.as_ref().map(|(pem, _)| pem))];
-        let decode =
-            |(file, pem): (_, Option<&Secret>)| Some((file, certificate::first(pem?.reveal().as_bytes()).ok()?.1));
+        let files = [
+            (AUTHORITY, self.authority.as_ref()),
+            (CLIENT, self.client.as_ref().map(|(pem, _)| pem)),
+        ];
+        let decode = |(file, pem): (_, Option<&Secret>)| {
+            Some((file, certificate::first(pem?.reveal().as_bytes()).ok()?.1))
+        };
         files.into_iter().filter_map(decode).collect()
     }
 }
@@ -206,30 +260,50 @@ impl Access {
     /// # Errors
     /// `malformed`, with the one that is invalid.
     pub fn new(settings: Settings) -> Result<Access, Failure> {
-        let tls = settings.authority.as_ref().map(|authority| tls(authority, settings.client.as_ref())).transpose()?;
-        Ok(Access { endpoints: settings.endpoints.clone(), tls: tls.map(Arc::new), advice: settings.advice, settings })
+        let tls = settings
+            .authority
+            .as_ref()
+            .map(|authority| tls(authority, settings.client.as_ref()))
+            .transpose()?;
+        Ok(Access {
+            endpoints: settings.endpoints.clone(),
+            tls: tls.map(Arc::new),
+            advice: settings.advice,
+            settings,
+        })
     }
 }
 
 /// The errors of the parsers are not repeated: they may quote the key.
 fn tls(authority: &Secret, client: Option<&(Secret, Secret)>) -> Result<ClientConfig, Failure> {
-    let invalid = |what: &str| Failure::new(FailureKind::Malformed, "read", format!("{what} for etcd"));
+    let invalid =
+        |what: &str| Failure::new(FailureKind::Malformed, "read", format!("{what} for etcd"));
     let all = |pem: &Secret, what| {
-        let all: Vec<_> = CertificateDer::pem_slice_iter(pem.reveal().as_bytes()).flatten().collect();
-        if all.is_empty() { Err(invalid(what).because("no certificate in PEM form")) } else { Ok(all) }
+        let all: Vec<_> = CertificateDer::pem_slice_iter(pem.reveal().as_bytes())
+            .flatten()
+            .collect();
+        if all.is_empty() {
+            Err(invalid(what).because("no certificate in PEM form"))
+        } else {
+            Ok(all)
+        }
     };
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(all(authority, "the authority")?);
-    let builder = ClientConfig::builder_with_provider(Arc::clone(&provider)).with_safe_default_protocol_versions();
-    let builder =
-        builder.map_err(|error| invalid("the versions of TLS").because(chain(&error)))?.with_root_certificates(roots);
+    let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
+        .with_safe_default_protocol_versions();
+    let builder = builder
+        .map_err(|error| invalid("the versions of TLS").because(chain(&error)))?
+        .with_root_certificates(roots);
     let mut config = match client {
         Some((certificates, key)) => {
             let key = PrivateKeyDer::from_pem_slice(key.reveal().as_bytes()).ok();
             let key = key.and_then(|key| provider.key_provider.load_private_key(key).ok());
-            let pair =
-                CertifiedKey::new(all(certificates, "the client certificate")?, key.ok_or_else(|| invalid("the key"))?);
+            let pair = CertifiedKey::new(
+                all(certificates, "the client certificate")?,
+                key.ok_or_else(|| invalid("the key"))?,
+            );
             builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(pair)))
         }
         None => builder.with_no_client_auth(),
@@ -238,7 +312,8 @@ fn tls(authority: &Secret, client: Option<&(Secret, Secret)>) -> Result<ClientCo
     Ok(config)
 }
 
-/// The endpoints in a list with commas. One that listens on all addresses is asked on the loopback interface.
+/// The endpoints in a list with commas. One that listens on all addresses is asked on the loopback
+/// interface.
 fn endpoints(urls: &str) -> Vec<Endpoint> {
     urls.replace("//0.0.0.0:", "//127.0.0.1:")
         .replace("//[::]:", "//[::1]:")

@@ -15,7 +15,9 @@ use tokio_rustls::TlsConnector;
 use super::access::Access;
 use crate::parse::etcd::{self, BODY_LIMIT, Endpoint, ListedMember, Request, Status};
 use crate::parse::wire;
-use crate::source::dqlite::{ConnectTimes, Lookup, PeerFailure, ProbeError, Resolver, Step, Timeouts, connect_first};
+use crate::source::dqlite::{
+    ConnectTimes, Lookup, PeerFailure, ProbeError, Resolver, Step, Timeouts, connect_first,
+};
 
 /// At most this many characters of an error message are kept.
 const MESSAGE_LIMIT: usize = 200;
@@ -53,28 +55,43 @@ struct Connection {
 }
 
 impl Link {
-    /// A member that was restarted has closed the kept connection. Only then is it asked again on a new one.
+    /// A member that was restarted has closed the kept connection. Only then is it asked again on a
+    /// new one.
     pub(super) async fn probe(
         &mut self,
         endpoint: &Endpoint,
         access: &Arc<Access>,
         timeouts: Timeouts,
     ) -> Result<Answer, ProbeError> {
-        if let Some(open) = self.connection.take().filter(|open| Arc::ptr_eq(&open.access, access)) {
+        if let Some(open) = self
+            .connection
+            .take()
+            .filter(|open| Arc::ptr_eq(&open.access, access))
+        {
             match self.ask(open, endpoint, timeouts.request).await {
                 Err(error) if error.kind == PeerFailure::Reset => {}
                 outcome => return outcome,
             }
         }
         let began = Instant::now();
-        let addresses = self.lookup.resolve(&endpoint.address(), &Resolver::default(), timeouts.resolve).await?;
+        let addresses = self
+            .lookup
+            .resolve(&endpoint.address(), &Resolver::default(), timeouts.resolve)
+            .await?;
         let resolved = Instant::now();
         let stream = connect_first(&addresses, timeouts.connect).await?;
         let connected = Instant::now();
         let opened = timeout(timeouts.tls, Connection::open(stream, endpoint, access)).await;
         let connection = opened.map_err(|_| ProbeError::timeout(Step::Tls))??;
-        let times = ConnectTimes { resolve: resolved - began, connect: connected - resolved, tls: connected.elapsed() };
-        Ok(Answer { connect_times: Some(times), ..self.ask(connection, endpoint, timeouts.request).await? })
+        let times = ConnectTimes {
+            resolve: resolved - began,
+            connect: connected - resolved,
+            tls: connected.elapsed(),
+        };
+        Ok(Answer {
+            connect_times: Some(times),
+            ..self.ask(connection, endpoint, timeouts.request).await?
+        })
     }
 
     /// The connection is kept if the member tells its status and the members.
@@ -84,14 +101,25 @@ impl Link {
         endpoint: &Endpoint,
         limit: Duration,
     ) -> Result<Answer, ProbeError> {
-        let (status, first) = connection.send(Request::Status, endpoint, limit, etcd::status).await?;
+        let (status, first) = connection
+            .send(Request::Status, endpoint, limit, etcd::status)
+            .await?;
         let (members, second) = match status.is_learner {
             true => (Vec::new(), first),
-            false => connection.send(Request::MemberList, endpoint, limit, etcd::members).await?,
+            false => {
+                connection
+                    .send(Request::MemberList, endpoint, limit, etcd::members)
+                    .await?
+            }
         };
-        // A member that is cut off from the others names its leader until the election timeout, five seconds with k3s.
+        // A member that is cut off from the others names its leader until the election timeout,
+        // five seconds with k3s.
         let may_read = status.leader.is_some() && !status.is_learner;
-        let has_read = may_read && connection.send(Request::Read, endpoint, limit, |_| Ok(())).await.is_ok();
+        let has_read = may_read
+            && connection
+                .send(Request::Read, endpoint, limit, |_| Ok(()))
+                .await
+                .is_ok();
         self.connection = Some(connection);
         Ok(Answer {
             status,
@@ -105,18 +133,29 @@ impl Link {
 }
 
 impl Connection {
-    async fn open(stream: TcpStream, endpoint: &Endpoint, access: &Arc<Access>) -> Result<Connection, ProbeError> {
+    async fn open(
+        stream: TcpStream,
+        endpoint: &Endpoint,
+        access: &Arc<Access>,
+    ) -> Result<Connection, ProbeError> {
         let _ = stream.set_nodelay(true);
         if !endpoint.has_tls {
             return Connection::start(stream, access).await;
         }
         let failed = |kind, why| ProbeError::new(kind, Step::Tls, why);
-        let tls = access.tls.clone().ok_or_else(|| failed(PeerFailure::TlsUntrusted, "`ca-file` is not set"))?;
+        let tls = access
+            .tls
+            .clone()
+            .ok_or_else(|| failed(PeerFailure::TlsUntrusted, "`ca-file` is not set"))?;
         let name = ServerName::try_from(endpoint.host.clone())
             .map_err(|_| failed(PeerFailure::TlsName, "invalid host name"))?;
         let broken = |error| ProbeError::io(Step::Tls, &error);
-        let mut stream = TlsConnector::from(tls).connect(name, stream).await.map_err(broken)?;
-        // With TLS 1.3 the server refuses a client certificate only after the handshake. Otherwise it sends its settings.
+        let mut stream = TlsConnector::from(tls)
+            .connect(name, stream)
+            .await
+            .map_err(broken)?;
+        // With TLS 1.3 the server refuses a client certificate only after the handshake. Otherwise
+        // it sends its settings.
         stream.fill_buf().await.map_err(broken)?;
         Connection::start(stream, access).await
     }
@@ -125,10 +164,18 @@ impl Connection {
         stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
         access: &Arc<Access>,
     ) -> Result<Connection, ProbeError> {
-        let handshake =
-            h2::client::Builder::new().enable_push(false).max_header_list_size(HEADERS_LIMIT).handshake(stream);
-        let (sender, task) = handshake.await.map_err(|error| broken(Step::Connect, &error))?;
-        Ok(Connection { sender, access: Arc::clone(access), _task: JoinSet::from_iter([task]) })
+        let handshake = h2::client::Builder::new()
+            .enable_push(false)
+            .max_header_list_size(HEADERS_LIMIT)
+            .handshake(stream);
+        let (sender, task) = handshake
+            .await
+            .map_err(|error| broken(Step::Connect, &error))?;
+        Ok(Connection {
+            sender,
+            access: Arc::clone(access),
+            _task: JoinSet::from_iter([task]),
+        })
     }
 
     /// Sends a request, and returns the decoded response and how long it took.
@@ -144,19 +191,34 @@ impl Connection {
             Request::MemberList => wire::Request::Cluster,
         });
         let began = Instant::now();
-        let body =
-            timeout(limit, self.exchange(request, endpoint, step)).await.map_err(|_| ProbeError::timeout(step))??;
-        Ok((decode(&body).map_err(|error| invalid(step, error))?, began.elapsed()))
+        let body = timeout(limit, self.exchange(request, endpoint, step))
+            .await
+            .map_err(|_| ProbeError::timeout(step))??;
+        Ok((
+            decode(&body).map_err(|error| invalid(step, error))?,
+            began.elapsed(),
+        ))
     }
 
-    async fn exchange(&self, request: Request, endpoint: &Endpoint, step: Step) -> Result<Vec<u8>, ProbeError> {
+    async fn exchange(
+        &self,
+        request: Request,
+        endpoint: &Endpoint,
+        step: Step,
+    ) -> Result<Vec<u8>, ProbeError> {
         let broken = |error| broken(step, &error);
         let head = http::Request::post(format!("{endpoint}{}", request.path()));
-        let head = head.header("content-type", "application/grpc").header("te", "trailers").body(());
+        let head = head
+            .header("content-type", "application/grpc")
+            .header("te", "trailers")
+            .body(());
         let mut sender = self.sender.clone().ready().await.map_err(broken)?;
-        let (response, mut sending) =
-            sender.send_request(head.map_err(|error| invalid(step, error))?, false).map_err(broken)?;
-        sending.send_data(Bytes::from_static(request.body()), true).map_err(broken)?;
+        let (response, mut sending) = sender
+            .send_request(head.map_err(|error| invalid(step, error))?, false)
+            .map_err(broken)?;
+        sending
+            .send_data(Bytes::from_static(request.body()), true)
+            .map_err(broken)?;
         let (head, mut receiving) = response.await.map_err(broken)?.into_parts();
         let mut body = Vec::new();
         while let Some(part) = receiving.data().await.transpose().map_err(broken)? {
@@ -164,10 +226,20 @@ impl Connection {
             if body.len() > BODY_LIMIT {
                 return Err(invalid(step, "the response is too large"));
             }
-            receiving.flow_control().release_capacity(part.len()).map_err(broken)?;
+            receiving
+                .flow_control()
+                .release_capacity(part.len())
+                .map_err(broken)?;
         }
         // A refusal has no body, and its status is in the headers.
-        check_status(&receiving.trailers().await.map_err(broken)?.unwrap_or(head.headers), step)?;
+        check_status(
+            &receiving
+                .trailers()
+                .await
+                .map_err(broken)?
+                .unwrap_or(head.headers),
+            step,
+        )?;
         Ok(body)
     }
 }
@@ -183,12 +255,28 @@ fn check_status(headers: &HeaderMap, step: Step) -> Result<(), ProbeError> {
         _ => PeerFailure::Protocol,
     };
     let message = header("grpc-message").unwrap_or("the response is not gRPC");
-    Err(ProbeError::new(kind, step, message.chars().take(MESSAGE_LIMIT).collect::<String>()))
+    Err(ProbeError::new(
+        kind,
+        step,
+        message.chars().take(MESSAGE_LIMIT).collect::<String>(),
+    ))
 }
 
 fn broken(step: Step, error: &h2::Error) -> ProbeError {
-    let kind = if error.is_library() { PeerFailure::Protocol } else { PeerFailure::Reset };
-    ProbeError::new(kind, step, error.to_string().chars().take(MESSAGE_LIMIT).collect::<String>())
+    let kind = if error.is_library() {
+        PeerFailure::Protocol
+    } else {
+        PeerFailure::Reset
+    };
+    ProbeError::new(
+        kind,
+        step,
+        error
+            .to_string()
+            .chars()
+            .take(MESSAGE_LIMIT)
+            .collect::<String>(),
+    )
 }
 
 fn invalid(step: Step, why: impl ToString) -> ProbeError {

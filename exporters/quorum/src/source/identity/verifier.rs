@@ -1,7 +1,8 @@
 //! Accepts the certificates that dqlite accepts.
 //!
-//! Go takes a certificate that is itself a trusted root as it is, whoever signed it and even if it is marked as an authority, as
-//! `openssl req -x509` marks it. rustls refuses both. That a peer has the key of its certificate is always checked.
+//! Go takes a certificate that is itself a trusted root as it is, whoever signed it and even if it
+//! is marked as an authority, as `openssl req -x509` marks it. rustls refuses both. That a peer has
+//! the key of its certificate is always checked.
 
 use std::sync::Arc;
 
@@ -29,7 +30,9 @@ impl ServerCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         if *certificate != self.own {
-            return self.others.verify_server_cert(certificate, intermediates, name, ocsp, now);
+            return self
+                .others
+                .verify_server_cert(certificate, intermediates, name, ocsp, now);
         }
         match now.as_secs() {
             now if now < self.validity.0 => Err(CertificateError::NotValidYet.into()),
@@ -44,7 +47,8 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.others.verify_tls12_signature(message, certificate, signature)
+        self.others
+            .verify_tls12_signature(message, certificate, signature)
     }
 
     fn verify_tls13_signature(
@@ -53,7 +57,8 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        self.others.verify_tls13_signature(message, certificate, signature)
+        self.others
+            .verify_tls13_signature(message, certificate, signature)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

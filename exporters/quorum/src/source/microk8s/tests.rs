@@ -30,13 +30,27 @@ fn put(root: &TempDir, path: &str, text: &str) {
 fn address_members_and_failure_domain_are_read() {
     let (root, microk8s) = machine();
     let backend = "var/snap/microk8s/current/var/kubernetes/backend";
-    put(&root, &format!("{backend}/info.yaml"), "Address: 10.0.0.1:19001\nID: 3297041220608546238\nRole: 0\n");
-    put(&root, &format!("{backend}/cluster.yaml"), "- Address: 10.0.0.1:19001\n  ID: 3297041220608546238\n  Role: 1\n");
+    put(
+        &root,
+        &format!("{backend}/info.yaml"),
+        "Address: 10.0.0.1:19001\nID: 3297041220608546238\nRole: 0\n",
+    );
+    put(
+        &root,
+        &format!("{backend}/cluster.yaml"),
+        "- Address: 10.0.0.1:19001\n  ID: 3297041220608546238\n  Role: 1\n",
+    );
     put(&root, &format!("{backend}/failure-domain"), "4\n");
     let info = microk8s.info().unwrap();
-    assert_eq!((info.address.as_str(), info.id), ("10.0.0.1:19001", 3_297_041_220_608_546_238));
+    assert_eq!(
+        (info.address.as_str(), info.id),
+        ("10.0.0.1:19001", 3_297_041_220_608_546_238)
+    );
     let file = microk8s.cluster_yaml().unwrap();
-    assert_eq!((file.members.len(), file.members[0].role), (1, Role::Standby));
+    assert_eq!(
+        (file.members.len(), file.members[0].role),
+        (1, Role::Standby)
+    );
     assert!(file.written.is_some());
     assert_eq!(microk8s.failure_domain().unwrap(), 4);
     assert!(microk8s.check_installed().is_ok());
@@ -45,10 +59,25 @@ fn address_members_and_failure_domain_are_read() {
 #[test]
 fn the_data_folder_may_be_configured() {
     let (root, microk8s) = machine();
-    assert_eq!(microk8s.backend(), root.path().join("var/snap/microk8s/current/var/kubernetes/backend"));
-    put(&root, "var/snap/microk8s/current/args/k8s-dqlite", "--storage-dir=${SNAP_DATA}/elsewhere\n");
-    assert_eq!(microk8s.backend(), root.path().join("var/snap/microk8s/current/elsewhere"));
-    put(&root, "var/snap/microk8s/current/args/k8s-dqlite", "--storage-dir=/mnt/ssd\n");
+    assert_eq!(
+        microk8s.backend(),
+        root.path()
+            .join("var/snap/microk8s/current/var/kubernetes/backend")
+    );
+    put(
+        &root,
+        "var/snap/microk8s/current/args/k8s-dqlite",
+        "--storage-dir=${SNAP_DATA}/elsewhere\n",
+    );
+    assert_eq!(
+        microk8s.backend(),
+        root.path().join("var/snap/microk8s/current/elsewhere")
+    );
+    put(
+        &root,
+        "var/snap/microk8s/current/args/k8s-dqlite",
+        "--storage-dir=/mnt/ssd\n",
+    );
     assert_eq!(microk8s.backend(), root.path().join("mnt/ssd"));
 }
 
@@ -57,29 +86,72 @@ fn known_lock_files_are_listed() {
     let (root, microk8s) = machine();
     assert_eq!(microk8s.locks().unwrap(), BTreeSet::new());
     for lock in ["ha-cluster", "low-memory-guard.lock", "cni-loaded"] {
-        put(&root, &format!("var/snap/microk8s/current/var/lock/{lock}"), "");
+        put(
+            &root,
+            &format!("var/snap/microk8s/current/var/lock/{lock}"),
+            "",
+        );
     }
-    assert_eq!(microk8s.locks().unwrap(), BTreeSet::from([Lock::HaCluster, Lock::LowMemory]));
+    assert_eq!(
+        microk8s.locks().unwrap(),
+        BTreeSet::from([Lock::HaCluster, Lock::LowMemory])
+    );
 }
 
 #[test]
 fn certificates_are_read_from_both_folders() {
     let (root, microk8s) = machine();
-    let (cluster, server) = (ClusterCertificate::new("host1"), ClusterCertificate::new("kubernetes"));
+    let (cluster, server) = (
+        ClusterCertificate::new("host1"),
+        ClusterCertificate::new("kubernetes"),
+    );
     cluster.write(&microk8s.backend());
-    put(&root, "var/snap/microk8s/current/certs/server.crt", &server.certificate.pem());
-    put(&root, "var/snap/microk8s/current/certs/ca.crt", "no certificate");
-    assert_eq!(microk8s.certificate("cluster.crt").unwrap().names, ["host1"]);
-    assert_eq!(microk8s.certificate("server.crt").unwrap().names, ["kubernetes"]);
-    assert_eq!(microk8s.certificate("ca.crt").unwrap_err().kind, FailureKind::Malformed);
-    assert_eq!(microk8s.certificate("front-proxy-client.crt").unwrap_err().kind, FailureKind::Absent);
+    put(
+        &root,
+        "var/snap/microk8s/current/certs/server.crt",
+        &server.certificate.pem(),
+    );
+    put(
+        &root,
+        "var/snap/microk8s/current/certs/ca.crt",
+        "no certificate",
+    );
+    assert_eq!(
+        microk8s.certificate("cluster.crt").unwrap().names,
+        ["host1"]
+    );
+    assert_eq!(
+        microk8s.certificate("server.crt").unwrap().names,
+        ["kubernetes"]
+    );
+    assert_eq!(
+        microk8s.certificate("ca.crt").unwrap_err().kind,
+        FailureKind::Malformed
+    );
+    assert_eq!(
+        microk8s
+            .certificate("front-proxy-client.crt")
+            .unwrap_err()
+            .kind,
+        FailureKind::Absent
+    );
 }
 
 #[test]
 fn the_snap_has_a_version_and_a_revision() {
     let (root, microk8s) = machine();
-    put(&root, "snap/microk8s/current/meta/snap.yaml", "name: microk8s\nversion: v1.32.3\n");
-    assert_eq!(microk8s.snap().unwrap(), Snap { version: "v1.32.3".into(), revision: Some("7890".into()) });
+    put(
+        &root,
+        "snap/microk8s/current/meta/snap.yaml",
+        "name: microk8s\nversion: v1.32.3\n",
+    );
+    assert_eq!(
+        microk8s.snap().unwrap(),
+        Snap {
+            version: "v1.32.3".into(),
+            revision: Some("7890".into())
+        }
+    );
 }
 
 #[test]
@@ -88,19 +160,39 @@ fn asynchronous_disk_requests_are_read_from_the_kernel() {
     fs::create_dir_all(root.path().join("proc/sys/fs")).unwrap();
     put(&root, "proc/sys/fs/aio-nr", "1024\n");
     put(&root, "proc/sys/fs/aio-max-nr", "65536\n");
-    assert_eq!(microk8s.aio().unwrap(), Aio { reserved: 1024, limit: 65_536 });
+    assert_eq!(
+        microk8s.aio().unwrap(),
+        Aio {
+            reserved: 1024,
+            limit: 65_536
+        }
+    );
     assert!(Microk8s::new(Path::new("/")).aio().unwrap().limit > 0);
 }
 
 #[test]
 fn a_missing_file_is_absent_and_an_invalid_one_malformed() {
     let (root, microk8s) = machine();
-    assert_eq!(Microk8s::new(&root.path().join("x")).check_installed().unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(
+        Microk8s::new(&root.path().join("x"))
+            .check_installed()
+            .unwrap_err()
+            .kind,
+        FailureKind::Absent
+    );
     assert_eq!(microk8s.info().unwrap_err().kind, FailureKind::Absent);
-    put(&root, "var/snap/microk8s/current/var/kubernetes/backend/info.yaml", "ID: many\n");
+    put(
+        &root,
+        "var/snap/microk8s/current/var/kubernetes/backend/info.yaml",
+        "ID: many\n",
+    );
     let failure = microk8s.info().unwrap_err();
     assert_eq!(failure.kind, FailureKind::Malformed);
-    assert!(chain(&failure).contains("info.yaml: malformed: "), "{}", chain(&failure));
+    assert!(
+        chain(&failure).contains("info.yaml: malformed: "),
+        "{}",
+        chain(&failure)
+    );
 }
 
 /// Root may read everything, so this thread accesses files as another user.
@@ -109,15 +201,21 @@ fn a_denied_file_names_the_command_that_grants_access() {
     let as_nobody = || {
         nix::unistd::setfsuid(nix::unistd::Uid::from_raw(65_534));
         let (root, microk8s) = machine();
-        let backend = root.path().join("var/snap/microk8s/7890/var/kubernetes/backend");
+        let backend = root
+            .path()
+            .join("var/snap/microk8s/7890/var/kubernetes/backend");
         ClusterCertificate::new("host1").write(&backend);
         fs::set_permissions(&backend, fs::Permissions::from_mode(0o000)).unwrap();
         let failures = [
             microk8s.info().unwrap_err(),
             microk8s.cluster_yaml().unwrap_err(),
             microk8s.certificate("cluster.crt").unwrap_err(),
-            crate::source::identity::IdentityFiles::new(&microk8s.backend()).current().unwrap_err(),
-            crate::source::raft::DataFolder::new(&microk8s.backend()).read().unwrap_err(),
+            crate::source::identity::IdentityFiles::new(&microk8s.backend())
+                .current()
+                .unwrap_err(),
+            crate::source::raft::DataFolder::new(&microk8s.backend())
+                .read()
+                .unwrap_err(),
         ];
         fs::set_permissions(&backend, fs::Permissions::from_mode(0o700)).unwrap();
         failures.map(|failure| (failure.kind, chain(&failure)))

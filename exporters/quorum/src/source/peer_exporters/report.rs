@@ -1,5 +1,5 @@
-//! The report of one exporter to the others. A field that a release does not know is ignored by it, so new fields with a default need
-//! no new version.
+//! The report of one exporter to the others. A field that a release does not know is ignored by it,
+//! so new fields with a default need no new version.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,8 @@ pub struct ExporterReport {
     /// Members whose stop it approved, and that were not seen down since.
     #[serde(default)]
     pub approved: Vec<ApprovedStopReport>,
-    /// The host names that it has learned, by address of the member. They name a member whose own exporter is down.
+    /// The host names that it has learned, by address of the member. They name a member whose own
+    /// exporter is down.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub names: BTreeMap<String, String>,
     /// Why the member on its host does not answer: a word of [`crate::labels::DownCause`].
@@ -57,8 +58,8 @@ pub struct DiskReport {
     /// The disk was full once, and dqlite has not been restarted since.
     #[serde(default)]
     pub was_full: bool,
-    /// It was read after the request arrived. Only then can its log be compared with one that was read before the
-    /// request.
+    /// It was read after the request arrived. Only then can its log be compared with one that was
+    /// read before the request.
     #[serde(default)]
     pub is_new: bool,
     /// When its log last ended at the same index as the leader's.

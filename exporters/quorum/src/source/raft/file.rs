@@ -34,10 +34,14 @@ pub(super) fn list(folder: &Path) -> Result<FileNames, Failure> {
     let mut names = Vec::new();
     for (count, entry) in fs::read_dir(folder).map_err(failed)?.enumerate() {
         if count == MAX_FILES {
-            return Err(Failure::new(FailureKind::Oversized, "list", folder.display().to_string())
-                .because(format!("more than {MAX_FILES} files")));
+            return Err(
+                Failure::new(FailureKind::Oversized, "list", folder.display().to_string())
+                    .because(format!("more than {MAX_FILES} files")),
+            );
         }
-        let Ok(text) = entry.map_err(failed)?.file_name().into_string() else { continue };
+        let Ok(text) = entry.map_err(failed)?.file_name().into_string() else {
+            continue;
+        };
         if name(&text) != Name::Other {
             names.push(text);
         }
@@ -48,7 +52,9 @@ pub(super) fn list(folder: &Path) -> Result<FileNames, Failure> {
 
 /// Bytes of all files together; `None` if one of them no longer exists.
 pub(super) fn total_size(folder: &Path, names: &FileNames) -> Option<u64> {
-    let sizes = names.iter().map(|name| Some(fs::symlink_metadata(folder.join(name)).ok()?.len()));
+    let sizes = names
+        .iter()
+        .map(|name| Some(fs::symlink_metadata(folder.join(name)).ok()?.len()));
     sizes.sum()
 }
 
@@ -58,13 +64,24 @@ pub(super) fn snapshot_path(folder: &Path, snapshot: Snapshot) -> PathBuf {
 }
 
 /// The name of that file.
-pub(super) fn snapshot_name(Snapshot { term, index, timestamp }: Snapshot) -> String {
+pub(super) fn snapshot_name(
+    Snapshot {
+        term,
+        index,
+        timestamp,
+    }: Snapshot,
+) -> String {
     format!("snapshot-{term}-{index}-{timestamp}")
 }
 
 /// When a file was last written, since 1970 UTC.
 pub(super) fn modified(path: &Path) -> Option<Duration> {
-    fs::symlink_metadata(path).ok()?.modified().ok()?.duration_since(UNIX_EPOCH).ok()
+    fs::symlink_metadata(path)
+        .ok()?
+        .modified()
+        .ok()?
+        .duration_since(UNIX_EPOCH)
+        .ok()
 }
 
 /// The first bytes of a regular file, at most `limit`, and its size.
@@ -73,14 +90,23 @@ pub(super) fn read_head(path: &Path, limit: usize) -> Result<(Vec<u8>, u64), Fai
     let file = open(path).map_err(failed)?;
     let size = file.metadata().map_err(failed)?.len();
     let mut bytes = Vec::with_capacity(limit);
-    file.take(limit as u64).read_to_end(&mut bytes).map_err(failed)?;
+    file.take(limit as u64)
+        .read_to_end(&mut bytes)
+        .map_err(failed)?;
     Ok((bytes, size))
 }
 
 /// Opens a regular file. A pipe is not waited for, and a link is not followed.
 pub(super) fn open(path: &Path) -> io::Result<File> {
-    let file = OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK | libc::O_NOFOLLOW).open(path)?;
-    if file.metadata()?.is_file() { Ok(file) } else { Err(io::Error::other("not a regular file")) }
+    let file = OpenOptions::new()
+        .read(true)
+        .custom_flags(libc::O_NONBLOCK | libc::O_NOFOLLOW)
+        .open(path)?;
+    if file.metadata()?.is_file() {
+        Ok(file)
+    } else {
+        Err(io::Error::other("not a regular file"))
+    }
 }
 
 /// Reads the first `limit` bytes of a regular file.
@@ -98,7 +124,10 @@ impl Segment {
     pub(super) fn open(path: &Path) -> io::Result<Segment> {
         let file = open(path)?;
         let metadata = file.metadata()?;
-        Ok(Segment { file, id: (metadata.dev(), metadata.ino()) })
+        Ok(Segment {
+            file,
+            id: (metadata.dev(), metadata.ino()),
+        })
     }
 }
 
@@ -108,7 +137,10 @@ impl ReadAt for Segment {
     fn read_at(&mut self, offset: u64, buffer: &mut [u8]) -> io::Result<usize> {
         let mut filled = 0;
         while let Some(rest) = buffer.get_mut(filled..).filter(|rest| !rest.is_empty()) {
-            match self.file.read_at(rest, offset.saturating_add(filled as u64)) {
+            match self
+                .file
+                .read_at(rest, offset.saturating_add(filled as u64))
+            {
                 Ok(0) => break,
                 Ok(count) => filled += count,
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}

@@ -24,7 +24,11 @@ fn put(temporary: &TempDir, name: &str, bytes: &[u8]) {
 
 /// An open segment with `count` entries of one term.
 fn open_segment(term: u64, count: usize) -> Vec<u8> {
-    let mut bytes = if count == 0 { Vec::new() } else { closed_segment(term, count) };
+    let mut bytes = if count == 0 {
+        Vec::new()
+    } else {
+        closed_segment(term, count)
+    };
     bytes.resize(bytes.len() + ROOM, 0);
     bytes
 }
@@ -34,7 +38,10 @@ fn closed_segment(term: u64, count: usize) -> Vec<u8> {
 }
 
 fn metadata_file(numbers: [u64; 4]) -> Vec<u8> {
-    numbers.iter().flat_map(|number| number.to_le_bytes()).collect()
+    numbers
+        .iter()
+        .flat_map(|number| number.to_le_bytes())
+        .collect()
 }
 
 fn log(folder: &mut DataFolder) -> (u64, Option<u64>) {
@@ -47,8 +54,16 @@ fn a_data_folder_is_read() {
     let (temporary, mut folder) = folder();
     put(&temporary, "metadata1", &metadata_file([1, 3, 2, 9]));
     put(&temporary, "metadata2", &metadata_file([1, 4, 3, 0]));
-    put(&temporary, "0000000000000001-0000000000000001", &closed_segment(1, 1));
-    put(&temporary, "0000000000000002-0000000000000011", &closed_segment(2, 10));
+    put(
+        &temporary,
+        "0000000000000001-0000000000000001",
+        &closed_segment(1, 1),
+    );
+    put(
+        &temporary,
+        "0000000000000002-0000000000000011",
+        &closed_segment(2, 10),
+    );
     put(&temporary, "open-7", &open_segment(3, 5));
     put(&temporary, "open-8", &open_segment(3, 0));
     put(&temporary, "snapshot-2-8-123", &1_u64.to_le_bytes());
@@ -56,14 +71,47 @@ fn a_data_folder_is_read() {
     put(&temporary, "corrupt-17-open-3", b"broken");
     put(&temporary, "cluster.key", b"secret");
     let store = folder.read().unwrap();
-    assert_eq!(store.metadata.unwrap(), Some(Metadata { version: 4, term: 3, voted_for: None }));
-    assert_eq!(store.log.unwrap(), LogEnd { last_index: 16, term: Some(3) });
-    assert_eq!((store.closed_segments, store.open_segments, store.gaps, store.corrupt_files), (2, 2, 0, 1));
-    assert_eq!(store.snapshot, Some(Snapshot { term: 2, index: 8, timestamp: 123 }));
+    assert_eq!(
+        store.metadata.unwrap(),
+        Some(Metadata {
+            version: 4,
+            term: 3,
+            voted_for: None
+        })
+    );
+    assert_eq!(
+        store.log.unwrap(),
+        LogEnd {
+            last_index: 16,
+            term: Some(3)
+        }
+    );
+    assert_eq!(
+        (
+            store.closed_segments,
+            store.open_segments,
+            store.gaps,
+            store.corrupt_files
+        ),
+        (2, 2, 0, 1)
+    );
+    assert_eq!(
+        store.snapshot,
+        Some(Snapshot {
+            term: 2,
+            index: 8,
+            timestamp: 123
+        })
+    );
     assert!(store.snapshot_written.is_some());
     assert_eq!(store.database_bytes.unwrap().unwrap(), 8);
-    let bytes =
-        64 + closed_segment(1, 1).len() + closed_segment(2, 10).len() + open_segment(3, 5).len() + ROOM + 12 + 6;
+    let bytes = 64
+        + closed_segment(1, 1).len()
+        + closed_segment(2, 10).len()
+        + open_segment(3, 5).len()
+        + ROOM
+        + 12
+        + 6;
     assert_eq!(store.bytes, bytes as u64);
     let space = store.space.unwrap();
     assert!(0 < space.free && space.free <= space.size);
@@ -74,7 +122,12 @@ fn the_size_of_the_database_is_that_of_the_newest_snapshot() {
     let (temporary, mut folder) = folder();
     let mut database_bytes = || folder.read().unwrap().database_bytes;
     assert!(database_bytes().is_none());
-    let compressed = [[0x04, 0x22, 0x4d, 0x18, 0x4c, 0x40].as_slice(), &4136_u64.to_le_bytes(), b"the rest"].concat();
+    let compressed = [
+        [0x04, 0x22, 0x4d, 0x18, 0x4c, 0x40].as_slice(),
+        &4136_u64.to_le_bytes(),
+        b"the rest",
+    ]
+    .concat();
     put(&temporary, "snapshot-2-8-123", &compressed);
     put(&temporary, "snapshot-2-8-123.meta", b"meta");
     assert_eq!(database_bytes().unwrap().unwrap(), 4136);
@@ -82,7 +135,9 @@ fn the_size_of_the_database_is_that_of_the_newest_snapshot() {
     put(&temporary, "snapshot-2-20-200.meta", b"meta");
     let failure = database_bytes().unwrap().unwrap_err();
     assert_eq!(failure.kind, FailureKind::Malformed);
-    assert!(chain(&failure).ends_with("snapshot-2-20-200: malformed: neither an LZ4 frame nor a snapshot of format 1"));
+    assert!(chain(&failure).ends_with(
+        "snapshot-2-20-200: malformed: neither an LZ4 frame nor a snapshot of format 1"
+    ));
     fs::write(temporary.path().join("snapshot-2-20-200"), b"").unwrap();
     assert!(chain(&database_bytes().unwrap().unwrap_err()).ends_with("malformed: truncated"));
 }
@@ -92,14 +147,22 @@ fn an_empty_folder_has_an_empty_log() {
     let (_temporary, mut folder) = folder();
     let store = folder.read().unwrap();
     assert_eq!(store.metadata.unwrap(), None);
-    assert_eq!(store.log.unwrap(), LogEnd { last_index: 0, term: None });
+    assert_eq!(
+        store.log.unwrap(),
+        LogEnd {
+            last_index: 0,
+            term: None
+        }
+    );
     assert_eq!((store.open_segments, store.gaps, store.bytes), (0, 0, 0));
 }
 
 #[test]
 fn a_missing_folder_is_absent() {
     let (temporary, _) = folder();
-    let failure = DataFolder::new(&temporary.path().join("backend")).read().unwrap_err();
+    let failure = DataFolder::new(&temporary.path().join("backend"))
+        .read()
+        .unwrap_err();
     assert_eq!((failure.kind, failure.doing), (FailureKind::Absent, "list"));
 }
 
@@ -109,11 +172,19 @@ fn the_term_of_the_last_entry_is_found_in_each_kind_of_file() {
     put(&temporary, "snapshot-5-40-1", b"data");
     put(&temporary, "snapshot-5-40-1.meta", b"meta");
     assert_eq!(log(&mut folder), (40, Some(5)));
-    put(&temporary, "0000000000000031-0000000000000042", &closed_segment(6, 12));
+    put(
+        &temporary,
+        "0000000000000031-0000000000000042",
+        &closed_segment(6, 12),
+    );
     put(&temporary, "open-1", &open_segment(0, 0));
     assert_eq!(log(&mut folder), (42, Some(6)));
     // A closed segment with fewer entries than its name says has no valid term.
-    put(&temporary, "0000000000000031-0000000000000042", &closed_segment(6, 11));
+    put(
+        &temporary,
+        "0000000000000031-0000000000000042",
+        &closed_segment(6, 11),
+    );
     assert_eq!(log(&mut folder), (42, None));
     put(&temporary, "open-1", &open_segment(7, 1));
     assert_eq!(log(&mut folder), (43, Some(7)));
@@ -128,9 +199,17 @@ fn a_renamed_segment_is_not_read_again() {
     let path = temporary.path().join("open-1");
     let file = fs::OpenOptions::new().write(true).open(&path).unwrap();
     file.set_len(closed_segment(1, 3).len() as u64).unwrap();
-    fs::rename(&path, temporary.path().join("0000000000000001-0000000000000003")).unwrap();
+    fs::rename(
+        &path,
+        temporary.path().join("0000000000000001-0000000000000003"),
+    )
+    .unwrap();
     assert_eq!(log(&mut folder), (3, Some(1)));
-    assert_eq!(walked.keys().collect::<Vec<_>>(), folder.walks.keys().collect::<Vec<_>>(), "the same file");
+    assert_eq!(
+        walked.keys().collect::<Vec<_>>(),
+        folder.walks.keys().collect::<Vec<_>>(),
+        "the same file"
+    );
     // Deleted segments are forgotten.
     fs::remove_file(temporary.path().join("0000000000000001-0000000000000003")).unwrap();
     assert_eq!(log(&mut folder), (0, None));
@@ -159,11 +238,21 @@ fn a_truncated_metadata_file_is_ignored() {
 #[test]
 fn pipes_and_links_are_refused() {
     let (temporary, mut folder) = folder();
-    nix::unistd::mkfifo(&temporary.path().join("open-1"), nix::sys::stat::Mode::S_IRWXU).unwrap();
-    assert_eq!(folder.read().unwrap().log.unwrap_err().kind, FailureKind::Refused);
+    nix::unistd::mkfifo(
+        &temporary.path().join("open-1"),
+        nix::sys::stat::Mode::S_IRWXU,
+    )
+    .unwrap();
+    assert_eq!(
+        folder.read().unwrap().log.unwrap_err().kind,
+        FailureKind::Refused
+    );
     fs::remove_file(temporary.path().join("open-1")).unwrap();
     symlink("/etc/passwd", temporary.path().join("metadata1")).unwrap();
-    assert_eq!(folder.read().unwrap().metadata.unwrap_err().kind, FailureKind::Refused);
+    assert_eq!(
+        folder.read().unwrap().metadata.unwrap_err().kind,
+        FailureKind::Refused
+    );
 }
 
 /// Root may read everything, so this thread accesses files as another user.
@@ -189,12 +278,19 @@ fn check_denied_segments(temporary: &TempDir, folder: &mut DataFolder) {
     // If the segment before it is full, it may be in use.
     fs::remove_file(temporary.path().join("open-1")).unwrap();
     put(temporary, "open-1", &closed_segment(1, 3));
-    assert_eq!(folder.read().unwrap().log.unwrap_err().kind, FailureKind::Denied);
+    assert_eq!(
+        folder.read().unwrap().log.unwrap_err().kind,
+        FailureKind::Denied
+    );
     fs::remove_file(temporary.path().join("open-1")).unwrap();
-    assert_eq!(folder.read().unwrap().log.unwrap_err().kind, FailureKind::Denied);
+    assert_eq!(
+        folder.read().unwrap().log.unwrap_err().kind,
+        FailureKind::Denied
+    );
 }
 
-/// Changes a folder like a busy dqlite: writes entries, closes segments, takes snapshots, deletes old files.
+/// Changes a folder like a busy dqlite: writes entries, closes segments, takes snapshots, deletes
+/// old files.
 fn write_constantly(path: &Path, written: &AtomicU64, stop: &AtomicBool) {
     let (mut first, mut counter) = (1, 1);
     while !stop.load(Ordering::SeqCst) {
@@ -202,14 +298,23 @@ fn write_constantly(path: &Path, written: &AtomicU64, stop: &AtomicBool) {
         for count in 1..=8 {
             // Written in place, as dqlite does, so that a reader sees the file grow.
             let bytes = open_segment(1, count);
-            let file = fs::OpenOptions::new().write(true).create(true).truncate(false).open(&open).unwrap();
+            let file = fs::OpenOptions::new()
+                .write(true)
+                .create(true)
+                .truncate(false)
+                .open(&open)
+                .unwrap();
             std::os::unix::fs::FileExt::write_all_at(&file, &bytes, 0).unwrap();
             written.store(first + count as u64 - 1, Ordering::SeqCst);
         }
         let last = first + 7;
         fs::rename(&open, path.join(format!("{first:016}-{last:016}"))).unwrap();
         fs::write(path.join(format!("snapshot-1-{last}-{counter}")), b"data").unwrap();
-        fs::write(path.join(format!("snapshot-1-{last}-{counter}.meta")), b"meta").unwrap();
+        fs::write(
+            path.join(format!("snapshot-1-{last}-{counter}.meta")),
+            b"meta",
+        )
+        .unwrap();
         if first > 32 {
             let (from, to) = (first - 32, last - 32);
             let _ = fs::remove_file(path.join(format!("{from:016}-{to:016}")));
@@ -223,9 +328,16 @@ fn write_constantly(path: &Path, written: &AtomicU64, stop: &AtomicBool) {
 #[test]
 fn a_folder_that_changes_during_a_read_is_read_correctly() {
     let (temporary, mut folder) = folder();
-    let (written, stop) = (Arc::new(AtomicU64::new(0)), Arc::new(AtomicBool::new(false)));
+    let (written, stop) = (
+        Arc::new(AtomicU64::new(0)),
+        Arc::new(AtomicBool::new(false)),
+    );
     let writer = {
-        let (path, written, stop) = (temporary.path().to_owned(), Arc::clone(&written), Arc::clone(&stop));
+        let (path, written, stop) = (
+            temporary.path().to_owned(),
+            Arc::clone(&written),
+            Arc::clone(&stop),
+        );
         std::thread::spawn(move || write_constantly(&path, &written, &stop))
     };
     let mut reads = Vec::new();
@@ -240,7 +352,10 @@ fn a_folder_that_changes_during_a_read_is_read_correctly() {
         let store = store.unwrap();
         let last = store.log.unwrap().last_index;
         // The writer updates its counter after the entry is on disk.
-        assert!((before..=after + 1).contains(&last), "{before} <= {last} <= {after}");
+        assert!(
+            (before..=after + 1).contains(&last),
+            "{before} <= {last} <= {after}"
+        );
         assert_eq!(store.gaps, 0);
     }
 }
@@ -252,8 +367,15 @@ fn recorded(recording: &str) -> (TempDir, DataFolder) {
     for line in recording.lines().filter(|line| !line.starts_with('#')) {
         let (left, right) = line.trim().split_once(' ').unwrap();
         if line.starts_with(' ') {
-            let bytes: Vec<_> = right.as_bytes().chunks(2).map(|two| str::from_utf8(two).unwrap()).collect();
-            let bytes: Vec<_> = bytes.iter().map(|two| u8::from_str_radix(two, 16).unwrap()).collect();
+            let bytes: Vec<_> = right
+                .as_bytes()
+                .chunks(2)
+                .map(|two| str::from_utf8(two).unwrap())
+                .collect();
+            let bytes: Vec<_> = bytes
+                .iter()
+                .map(|two| u8::from_str_radix(two, 16).unwrap())
+                .collect();
             let file: &fs::File = file.as_ref().unwrap();
             std::os::unix::fs::FileExt::write_all_at(file, &bytes, left.parse().unwrap()).unwrap();
         } else {
@@ -267,21 +389,55 @@ fn recorded(recording: &str) -> (TempDir, DataFolder) {
 
 #[test]
 fn the_log_of_a_killed_node_ends_where_dqlite_says() {
-    let (_temporary, mut folder) = recorded(include_str!("../../../fixtures/killed-after-election.txt"));
+    let (_temporary, mut folder) =
+        recorded(include_str!("../../../fixtures/killed-after-election.txt"));
     let store = folder.read().unwrap();
-    assert_eq!(store.log.unwrap(), LogEnd { last_index: 32, term: Some(2) });
+    assert_eq!(
+        store.log.unwrap(),
+        LogEnd {
+            last_index: 32,
+            term: Some(2)
+        }
+    );
     let voted_for = Some(9_863_284_581_707_243_673);
-    assert_eq!(store.metadata.unwrap(), Some(Metadata { version: 3, term: 2, voted_for }));
-    assert_eq!((store.closed_segments, store.open_segments, store.gaps), (0, 3, 0));
+    assert_eq!(
+        store.metadata.unwrap(),
+        Some(Metadata {
+            version: 3,
+            term: 2,
+            voted_for
+        })
+    );
+    assert_eq!(
+        (store.closed_segments, store.open_segments, store.gaps),
+        (0, 3, 0)
+    );
 }
 
 #[test]
 fn the_log_of_a_real_node_continues_after_its_snapshot() {
-    let (temporary, mut folder) = recorded(include_str!("../../../fixtures/killed-after-snapshot.txt"));
+    let (temporary, mut folder) =
+        recorded(include_str!("../../../fixtures/killed-after-snapshot.txt"));
     let store = folder.read().unwrap();
-    assert_eq!(store.log.unwrap(), LogEnd { last_index: 1094, term: Some(1) });
-    assert_eq!(store.snapshot, Some(Snapshot { term: 1, index: 1024, timestamp: 20_814_516 }));
-    assert_eq!((store.closed_segments, store.open_segments, store.gaps), (3, 3, 0));
+    assert_eq!(
+        store.log.unwrap(),
+        LogEnd {
+            last_index: 1094,
+            term: Some(1)
+        }
+    );
+    assert_eq!(
+        store.snapshot,
+        Some(Snapshot {
+            term: 1,
+            index: 1024,
+            timestamp: 20_814_516
+        })
+    );
+    assert_eq!(
+        (store.closed_segments, store.open_segments, store.gaps),
+        (3, 3, 0)
+    );
     // Without open segments the term is that of the last closed one.
     for counter in 3..6 {
         fs::remove_file(temporary.path().join(format!("open-{counter}"))).unwrap();

@@ -44,12 +44,24 @@ fn the_channel_is_read() {
 #[test]
 fn each_misbehaviour_has_its_failure() {
     use FailureKind::{Absent, Denied, Malformed, Oversized, Refused, Timeout};
-    assert_eq!(channel_from(responds("HTTP/1.0 404 Not Found\r\n\r\n{}")), Err(Absent));
-    assert_eq!(channel_from(responds("HTTP/1.0 401 Unauthorized\r\n\r\n{}")), Err(Denied));
-    assert_eq!(channel_from(responds("HTTP/1.0 500 Oops\r\n\r\n{}")), Err(Refused));
+    assert_eq!(
+        channel_from(responds("HTTP/1.0 404 Not Found\r\n\r\n{}")),
+        Err(Absent)
+    );
+    assert_eq!(
+        channel_from(responds("HTTP/1.0 401 Unauthorized\r\n\r\n{}")),
+        Err(Denied)
+    );
+    assert_eq!(
+        channel_from(responds("HTTP/1.0 500 Oops\r\n\r\n{}")),
+        Err(Refused)
+    );
     assert_eq!(channel_from(responds("garbage")), Err(Malformed));
     assert_eq!(channel_from(responds(&GOOD[..40])), Err(Malformed));
-    assert_eq!(channel_from(responds(vec![b'x'; 2 * LIMIT])), Err(Oversized));
+    assert_eq!(
+        channel_from(responds(vec![b'x'; 2 * LIMIT])),
+        Err(Oversized)
+    );
     assert_eq!(channel_from(hold), Err(Timeout));
     let endless = |mut stream: UnixStream| {
         while stream.write_all(b"x").is_ok() {
@@ -62,7 +74,12 @@ fn each_misbehaviour_has_its_failure() {
 #[test]
 fn without_snapd_there_is_no_channel() {
     let root = tempfile::tempdir().unwrap();
-    assert_eq!(channel(root.path(), Duration::from_secs(1)).unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(
+        channel(root.path(), Duration::from_secs(1))
+            .unwrap_err()
+            .kind,
+        FailureKind::Absent
+    );
 }
 
 /// A snapd that hangs accepts no connections.
@@ -75,5 +92,10 @@ fn a_full_backlog_is_a_timeout_at_once() {
     nix::sys::socket::listen(&listener, nix::sys::socket::Backlog::new(0).unwrap()).unwrap();
     let waiting: Vec<_> = (0..100).map_while(|_| connect(&path).ok()).collect();
     assert!(waiting.len() < 100, "the backlog is never full");
-    assert_eq!(channel(root.path(), Duration::from_secs(60)).unwrap_err().kind, FailureKind::Timeout);
+    assert_eq!(
+        channel(root.path(), Duration::from_secs(60))
+            .unwrap_err()
+            .kind,
+        FailureKind::Timeout
+    );
 }

@@ -1,4 +1,5 @@
-//! Fake dqlite nodes with real TLS. They answer like a node or misbehave, and count what they receive.
+//! Fake dqlite nodes with real TLS. They answer like a node or misbehave, and count what they
+//! receive.
 
 use std::io::{Read as _, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -10,7 +11,9 @@ use std::thread;
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, KeyPair};
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use rustls::server::WebPkiClientVerifier;
-use rustls::{RootCertStore, ServerConfig, ServerConnection, StreamOwned, SupportedProtocolVersion};
+use rustls::{
+    RootCertStore, ServerConfig, ServerConnection, StreamOwned, SupportedProtocolVersion,
+};
 
 use crate::parse::wire::{HELLO, Member, Request};
 
@@ -34,19 +37,37 @@ impl ClusterCertificate {
         let mut params = CertificateParams::new(vec![name.to_owned(), "127.0.0.1".into()]).unwrap();
         params.distinguished_name.push(DnType::CommonName, "k8s");
         params.is_ca = IsCa::ExplicitNoCa;
-        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
+        params.extended_key_usages = vec![
+            ExtendedKeyUsagePurpose::ServerAuth,
+            ExtendedKeyUsagePurpose::ClientAuth,
+        ];
         change(&mut params);
-        ClusterCertificate { certificate: params.self_signed(&key).unwrap(), key }
+        ClusterCertificate {
+            certificate: params.self_signed(&key).unwrap(),
+            key,
+        }
     }
 
     /// Another certificate for the same key.
-    pub(crate) fn reissued(&self, name: &str, change: impl FnOnce(&mut CertificateParams)) -> ClusterCertificate {
-        ClusterCertificate::with_params(KeyPair::from_pem(&self.key.serialize_pem()).unwrap(), name, change)
+    pub(crate) fn reissued(
+        &self,
+        name: &str,
+        change: impl FnOnce(&mut CertificateParams),
+    ) -> ClusterCertificate {
+        ClusterCertificate::with_params(
+            KeyPair::from_pem(&self.key.serialize_pem()).unwrap(),
+            name,
+            change,
+        )
     }
 
-    /// Writes `cluster.crt` and `cluster.key`. Each replaces the old file at once, as in a rotation.
+    /// Writes `cluster.crt` and `cluster.key`. Each replaces the old file at once, as in a
+    /// rotation.
     pub(crate) fn write(&self, folder: &Path) {
-        for (name, text) in [("cluster.crt", self.certificate.pem()), ("cluster.key", self.key.serialize_pem())] {
+        for (name, text) in [
+            ("cluster.crt", self.certificate.pem()),
+            ("cluster.key", self.key.serialize_pem()),
+        ] {
             std::fs::write(folder.join("new"), text).unwrap();
             std::fs::rename(folder.join("new"), folder.join(name)).unwrap();
         }
@@ -62,11 +83,19 @@ impl ClusterCertificate {
         let mut roots = RootCertStore::empty();
         roots.add(accepted.certificate.der().clone()).unwrap();
         let verifier =
-            WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build().unwrap();
+            WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider))
+                .build()
+                .unwrap();
         let key = PrivateKeyDer::from(PrivatePkcs8KeyDer::from(self.key.serialize_der()));
-        let config = ServerConfig::builder_with_provider(provider).with_protocol_versions(versions).unwrap();
+        let config = ServerConfig::builder_with_provider(provider)
+            .with_protocol_versions(versions)
+            .unwrap();
         let config = config.with_client_cert_verifier(verifier);
-        Arc::new(config.with_single_cert(vec![self.certificate.der().clone()], key).unwrap())
+        Arc::new(
+            config
+                .with_single_cert(vec![self.certificate.der().clone()], key)
+                .unwrap(),
+        )
     }
 }
 
@@ -139,21 +168,35 @@ impl FakePeer {
     }
 }
 
-/// The next request; `None` after the client has closed the connection. Skips the protocol version before the first
-/// request.
+/// The next request; `None` after the client has closed the connection. Skips the protocol version
+/// before the first request.
 pub(crate) fn next_request(stream: &mut Stream, received: &Received) -> Option<Request> {
     let mut bytes = [0; 16];
     stream.read_exact(&mut bytes[..8]).ok()?;
-    if bytes[..8] == HELLO && stream.conn.process_new_packets().is_ok_and(|state| state.plaintext_bytes_to_read() == 16)
+    if bytes[..8] == HELLO
+        && stream
+            .conn
+            .process_new_packets()
+            .is_ok_and(|state| state.plaintext_bytes_to_read() == 16)
     {
         received.hellos.fetch_add(1, Ordering::SeqCst);
         stream.read_exact(&mut bytes[..8]).ok()?;
     }
     stream.read_exact(&mut bytes[8..]).ok()?;
     // A client must wait for the response before it sends the next request.
-    assert_eq!(stream.conn.process_new_packets().unwrap().plaintext_bytes_to_read(), 0, "pipelined");
+    assert_eq!(
+        stream
+            .conn
+            .process_new_packets()
+            .unwrap()
+            .plaintext_bytes_to_read(),
+        0,
+        "pipelined"
+    );
     received.requests.lock().unwrap().push(bytes);
-    Request::ALL.into_iter().find(|request| request.encoded() == bytes)
+    Request::ALL
+        .into_iter()
+        .find(|request| request.encoded() == bytes)
 }
 
 /// The response of a healthy node.

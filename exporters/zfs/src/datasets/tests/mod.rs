@@ -83,13 +83,34 @@ impl Ask for Fake {
 
     fn page(&mut self, _list: List, name: &str, cookie: u64) -> Result<Reply, Failure> {
         let mut pools = lock(&self.0);
-        pools.removes.take().into_iter().for_each(|file| fs::remove_file(file).unwrap());
-        let children = pools.datasets.keys().filter_map(|one| one.rsplit_once('/')).filter(|(above, _)| *above == name);
-        let left: Vec<_> = children.skip(usize::try_from(cookie).unwrap()).take(3).collect();
+        pools
+            .removes
+            .take()
+            .into_iter()
+            .for_each(|file| fs::remove_file(file).unwrap());
+        let children = pools
+            .datasets
+            .keys()
+            .filter_map(|one| one.rsplit_once('/'))
+            .filter(|(above, _)| *above == name);
+        let left: Vec<_> = children
+            .skip(usize::try_from(cookie).unwrap())
+            .take(3)
+            .collect();
         let mut packed = Vec::new();
-        left.iter().take(2).for_each(|(_, last)| listing::push(&mut packed, 1, 1, last.as_bytes()));
-        let errno = if left.len() > 2 { 0 } else { pools.list_error.unwrap_or(ESRCH) };
-        Ok(Reply { errno, cookie: cookie + 2, packed })
+        left.iter()
+            .take(2)
+            .for_each(|(_, last)| listing::push(&mut packed, 1, 1, last.as_bytes()));
+        let errno = if left.len() > 2 {
+            0
+        } else {
+            pools.list_error.unwrap_or(ESRCH)
+        };
+        Ok(Reply {
+            errno,
+            cookie: cookie + 2,
+            packed,
+        })
     }
 }
 
@@ -120,10 +141,16 @@ struct Host {
 
 impl Host {
     fn new() -> Host {
-        let host = Host { root: tempfile::tempdir().unwrap(), kernel: Fake::default() };
+        let host = Host {
+            root: tempfile::tempdir().unwrap(),
+            kernel: Fake::default(),
+        };
         host.write("sys/module/zfs/version", "2.3.9-1\n");
         host.write("sys/module/zfs/parameters/zfs_txg_history", "100\n");
-        host.write(IMPORTS, "pool_guid load_state multihost_secs max_txg pool_name\n");
+        host.write(
+            IMPORTS,
+            "pool_guid load_state multihost_secs max_txg pool_name\n",
+        );
         host.boot("first");
         host.import("tank");
         host.create("tank", |_| ());
@@ -146,17 +173,38 @@ impl Host {
 
     fn import(&self, pool: &str) {
         self.write(&format!("proc/spl/kstat/zfs/{pool}/state"), "ONLINE\n");
-        self.write(&format!("proc/spl/kstat/zfs/{pool}/txgs"), &format!("{HEADER}5 100 O 0 0 0 0 0 0 0 0 0\n"));
+        self.write(
+            &format!("proc/spl/kstat/zfs/{pool}/txgs"),
+            &format!("{HEADER}5 100 O 0 0 0 0 0 0 0 0 0\n"),
+        );
     }
 
     /// Creates a file system of 100 bytes, and mounts it.
     fn create(&self, name: &str, change: impl FnOnce(&mut Properties)) {
-        let number = Some(lock(&self.kernel.0).datasets.values().filter_map(|one| one.guid).max().unwrap_or(0) + 1);
-        let space = Space { used: Some(101), ..Space::default() };
-        let mut properties =
-            Properties { guid: number, objset: number, used_by_children: Some(1), space, ..Properties::default() };
+        let number = Some(
+            lock(&self.kernel.0)
+                .datasets
+                .values()
+                .filter_map(|one| one.guid)
+                .max()
+                .unwrap_or(0)
+                + 1,
+        );
+        let space = Space {
+            used: Some(101),
+            ..Space::default()
+        };
+        let mut properties = Properties {
+            guid: number,
+            objset: number,
+            used_by_children: Some(1),
+            space,
+            ..Properties::default()
+        };
         change(&mut properties);
-        lock(&self.kernel.0).datasets.insert(name.to_owned(), properties);
+        lock(&self.kernel.0)
+            .datasets
+            .insert(name.to_owned(), properties);
         self.mount(name, true);
     }
 
@@ -165,9 +213,17 @@ impl Host {
     }
 
     fn mount(&self, name: &str, is_mounted: bool) {
-        let (pool, objset) = (name.split('/').next().unwrap(), lock(&self.kernel.0).datasets[name].objset.unwrap());
+        let (pool, objset) = (
+            name.split('/').next().unwrap(),
+            lock(&self.kernel.0).datasets[name].objset.unwrap(),
+        );
         let file = self.kstat(&format!("{pool}/objset-{objset:#x}"));
-        if is_mounted { fs::write(file, "") } else { fs::remove_file(file) }.unwrap();
+        if is_mounted {
+            fs::write(file, "")
+        } else {
+            fs::remove_file(file)
+        }
+        .unwrap();
     }
 
     /// Starts the exporter with this section `datasets:`.
@@ -178,8 +234,17 @@ impl Host {
     fn start_with_rounds(&self, config: &str, round: Duration) -> Stage {
         let config = parse("zfs", &format!("datasets: {config}")).unwrap();
         let (root, state) = (self.root.path(), self.root.path().join("state"));
-        let zfs = Zfs::new(&config, root, &state, &Health::new("test"), Box::new(Status)).unwrap();
-        zfs.datasets.read_with(Box::new(self.kernel.clone()), &state).unwrap();
+        let zfs = Zfs::new(
+            &config,
+            root,
+            &state,
+            &Health::new("test"),
+            Box::new(Status),
+        )
+        .unwrap();
+        zfs.datasets
+            .read_with(Box::new(self.kernel.clone()), &state)
+            .unwrap();
         lock(&zfs.datasets.reader).as_mut().unwrap().round = round;
         Stage::new(zfs)
     }
@@ -188,7 +253,10 @@ impl Host {
 type Stage = testing::Stage<Zfs>;
 
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_800_000_000 + seconds), Duration::from_secs(10_000 + seconds))
+    Timestamp::at(
+        Duration::from_secs(1_800_000_000 + seconds),
+        Duration::from_secs(10_000 + seconds),
+    )
 }
 
 /// The page after a round.
@@ -199,13 +267,20 @@ fn listed(stage: &Stage, seconds: u64) -> String {
 
 /// The lines of a family, without its name and the pool `tank`.
 fn samples<'p>(page: &'p str, family: &str) -> Vec<&'p str> {
-    let lines = page.lines().filter_map(|line| line.strip_prefix(family)?.strip_prefix('{'));
-    lines.map(|line| line.trim_start_matches("pool=\"tank\",")).collect()
+    let lines = page
+        .lines()
+        .filter_map(|line| line.strip_prefix(family)?.strip_prefix('{'));
+    lines
+        .map(|line| line.trim_start_matches("pool=\"tank\","))
+        .collect()
 }
 
 /// The datasets that have a sample of a family.
 fn named<'p>(page: &'p str, family: &str) -> Vec<&'p str> {
-    samples(page, family).iter().filter_map(|line| line.split_once("dataset=\"")?.1.split('"').next()).collect()
+    samples(page, family)
+        .iter()
+        .filter_map(|line| line.split_once("dataset=\"")?.1.split('"').next())
+        .collect()
 }
 
 fn explained(stage: &Stage, seconds: u64) -> String {

@@ -39,7 +39,15 @@ fn connect(root: &Path, serial: &str, label: u64) {
 
 fn disk(stage: &Stage, seconds: u64) -> Disk {
     stage.round(at(seconds)).unwrap();
-    stage.role.last_report("tank").unwrap().disks.iter().find(|disk| disk.vdev.ends_with("03")).unwrap().clone()
+    stage
+        .role
+        .last_report("tank")
+        .unwrap()
+        .disks
+        .iter()
+        .find(|disk| disk.vdev.ends_with("03"))
+        .unwrap()
+        .clone()
 }
 
 fn known(disk: &Disk) -> (&str, Option<&str>) {
@@ -57,14 +65,20 @@ fn started(state: &str) -> (tempfile::TempDir, Stage) {
 fn a_dead_disk_keeps_its_identity_when_another_has_its_path() {
     let (root, stage) = started("2.3.9/healthy");
     connect(root.path(), "WD-WCC7K7PZ", 0);
-    assert_eq!(known(&disk(&stage, 0)), ("bay 3, serial …K7PZ", Some("sde")));
+    assert_eq!(
+        known(&disk(&stage, 0)),
+        ("bay 3, serial …K7PZ", Some("sde"))
+    );
     assert!(stage.page(at(0)).contains("a0000003\"} 1024\n"));
 
     show(root.path(), "2.3.9/disk-gone");
     fs::remove_dir_all(root.path().join("sys")).unwrap();
     let stage = Stage::restarted(root.path(), &stage.role.config.clone(), stage.state);
     let dead = disk(&stage, 10);
-    assert_eq!((known(&dead), dead.identity.model.as_deref()), (("bay 3, serial …K7PZ", None), Some("Model")));
+    assert_eq!(
+        (known(&dead), dead.identity.model.as_deref()),
+        (("bay 3, serial …K7PZ", None), Some("Model"))
+    );
     connect(root.path(), "OTHER111", 1);
     assert_eq!(known(&disk(&stage, 20)), ("serial …K7PZ", None));
 }
@@ -77,7 +91,10 @@ fn another_disk_behind_a_working_device_counts_only_with_its_label() {
     connect(root.path(), "OTHER111", 1);
     assert_eq!(known(&disk(&stage, 10)), ("serial …K7PZ", None));
     connect(root.path(), "COPY2222", guid);
-    assert_eq!(known(&disk(&stage, 20)), ("bay 3, serial …2222", Some("sde")));
+    assert_eq!(
+        known(&disk(&stage, 20)),
+        ("bay 3, serial …2222", Some("sde"))
+    );
 }
 
 #[test]
@@ -87,7 +104,10 @@ fn a_disk_that_failed_before_the_first_start_is_found_by_its_label_and_not_by_it
     let unknown = disk(&stage, 0);
     assert_eq!(known(&unknown), ("WWN …0003", None));
     connect(root.path(), "WD-WCC7K7PZ", unknown.guid);
-    assert_eq!(known(&disk(&stage, 10)), ("bay 3, serial …K7PZ", Some("sde")));
+    assert_eq!(
+        known(&disk(&stage, 10)),
+        ("bay 3, serial …K7PZ", Some("sde"))
+    );
 }
 
 #[test]
@@ -99,8 +119,17 @@ fn the_disks_are_read_again_after_an_event_of_the_kernel_and_every_hour() {
         put(root.path(), "sys/class/block/sde/size", &units.to_string()).unwrap();
         disk(&stage, seconds).identity.size.unwrap() / 512
     };
-    let rounds = [(0, "1", 1), (120, "1", 2), (240, "1", 3), (4000, "1", 4), (4120, "2", 5)];
-    assert_eq!(rounds.map(|(seconds, event, units)| size(seconds, event, units)), [1, 2, 2, 4, 5]);
+    let rounds = [
+        (0, "1", 1),
+        (120, "1", 2),
+        (240, "1", 3),
+        (4000, "1", 4),
+        (4120, "2", 5),
+    ];
+    assert_eq!(
+        rounds.map(|(seconds, event, units)| size(seconds, event, units)),
+        [1, 2, 2, 4, 5]
+    );
 }
 
 #[test]
@@ -121,5 +150,8 @@ fn a_recording_has_the_identity_and_nothing_else_of_udev() {
         put(copy.path(), path.to_str().unwrap(), &content).unwrap();
     }
     fs::create_dir_all(copy.path().join("sys/class/block/sde/device")).unwrap();
-    assert_eq!(known(&disk(&stage, 0)), ("bay 3, serial …K7PZ", Some("sde")));
+    assert_eq!(
+        known(&disk(&stage, 0)),
+        ("bay 3, serial …K7PZ", Some("sde"))
+    );
 }

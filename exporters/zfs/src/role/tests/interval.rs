@@ -55,7 +55,8 @@ fn the_interval_is_reported_for_every_pool() {
     stage.round(at(120)).unwrap();
     let mut page = String::new();
     stage.health.write(at(120), &mut page);
-    let row = "gjallarhorn_source_interval_seconds{role=\"zfs\",source=\"pool_stats\",item=\"tank\"}";
+    let row =
+        "gjallarhorn_source_interval_seconds{role=\"zfs\",source=\"pool_stats\",item=\"tank\"}";
     assert_eq!(value(&page, row), Some("120"));
 }
 
@@ -65,14 +66,24 @@ fn a_new_pool_starts_a_round() {
     let stage = Stage::new(root.path(), &Config::default());
     let appears = |pool: &str| {
         fs::create_dir_all(root.path().join("proc/spl/kstat/zfs").join(pool)).unwrap();
-        fs::write(root.path().join("proc/spl/kstat/zfs").join(pool).join("state"), "ONLINE\n").unwrap();
+        fs::write(
+            root.path()
+                .join("proc/spl/kstat/zfs")
+                .join(pool)
+                .join("state"),
+            "ONLINE\n",
+        )
+        .unwrap();
     };
     stage.page(at(0));
     assert!(!stage.nudged(), "the first round begins by itself");
     stage.set_behaviour(Behaviour::Fails(FailureKind::Denied));
     stage.round(at(0)).unwrap_err();
     stage.page(at(15));
-    assert!(!stage.nudged(), "a failed read does not start another round early");
+    assert!(
+        !stage.nudged(),
+        "a failed read does not start another round early"
+    );
     appears("new");
     stage.page(at(30));
     assert!(stage.nudged(), "a new pool");
@@ -91,7 +102,11 @@ fn a_new_pool_before_the_first_scrape_starts_a_round() {
     let stage = Stage::new(root.path(), &Config::default());
     stage.round(at(0)).unwrap();
     fs::create_dir(root.path().join("proc/spl/kstat/zfs/tank")).unwrap();
-    fs::write(root.path().join("proc/spl/kstat/zfs/tank/state"), "ONLINE\n").unwrap();
+    fs::write(
+        root.path().join("proc/spl/kstat/zfs/tank/state"),
+        "ONLINE\n",
+    )
+    .unwrap();
     stage.page(at(1));
     assert!(stage.nudged());
 }
@@ -100,9 +115,13 @@ fn a_new_pool_before_the_first_scrape_starts_a_round() {
 fn another_pool_of_the_same_name_starts_a_round() {
     let (root, stage) = failures::reported();
     let left = "zfs_pool_redundancy_remaining{pool=\"tank\"}";
-    let guid = bounded::read_text(&fixture("2.3.9/healthy/proc/spl/kstat/zfs/tank/guid"), 100).unwrap();
+    let guid =
+        bounded::read_text(&fixture("2.3.9/healthy/proc/spl/kstat/zfs/tank/guid"), 100).unwrap();
     fs::write(root.path().join("proc/spl/kstat/zfs/tank/guid"), guid).unwrap();
-    assert_eq!((value(&stage.page(at(1)), left), stage.nudged()), (Some("2"), false));
+    assert_eq!(
+        (value(&stage.page(at(1)), left), stage.nudged()),
+        (Some("2"), false)
+    );
     fs::write(root.path().join("proc/spl/kstat/zfs/tank/guid"), "42\n").unwrap();
     assert_eq!(
         (value(&stage.page(at(2)), left), stage.nudged()),
@@ -117,7 +136,11 @@ fn a_changed_state_starts_a_round() {
     let (root, stage) = failures::reported();
     stage.page(at(0));
     assert!(!stage.nudged(), "the state of the report");
-    fs::write(root.path().join("proc/spl/kstat/zfs/tank/state"), "DEGRADED\n").unwrap();
+    fs::write(
+        root.path().join("proc/spl/kstat/zfs/tank/state"),
+        "DEGRADED\n",
+    )
+    .unwrap();
     stage.page(at(15));
     assert!(stage.nudged(), "another state");
     stage.round(at(16)).unwrap();

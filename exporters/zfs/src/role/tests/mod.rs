@@ -59,8 +59,13 @@ impl AskKernel for FakeKernel {
                 self.busy = Some(Timestamp::now());
                 Err(Failure::new(FailureKind::Timeout, "ask", "the child"))
             }
-            Behaviour::Fails(kind) => Err(Failure::new(*kind, "ask", "the child").because("on purpose")),
-            Behaviour::Errno(errno) => Ok(Reply { errno: *errno, ..Reply::default() }),
+            Behaviour::Fails(kind) => {
+                Err(Failure::new(*kind, "ask", "the child").because("on purpose"))
+            }
+            Behaviour::Errno(errno) => Ok(Reply {
+                errno: *errno,
+                ..Reply::default()
+            }),
         }
     }
 
@@ -78,12 +83,17 @@ impl AskKernel for FakeKernel {
 }
 
 fn recorded(root: &Path, pool: &str, call: &str) -> Result<Reply, Failure> {
-    let bytes = bounded::read(&root.join("dev/zfs").join(format!("{pool}.{call}")), 1 << 24)?;
+    let bytes = bounded::read(
+        &root.join("dev/zfs").join(format!("{pool}.{call}")),
+        1 << 24,
+    )?;
     Ok(Reply::from_recording(&bytes).unwrap())
 }
 
 fn fixture(state: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../common/zfs/fixtures").join(state)
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("../../common/zfs/fixtures")
+        .join(state)
 }
 
 /// The role for a recorded machine.
@@ -120,7 +130,13 @@ impl Stage {
         };
         let health = Health::new("test");
         let role = Zfs::new(config, root, state.path(), &health, Box::new(fake)).unwrap();
-        Stage { stage: testing::Stage::new(role), behaviour, datasets, health, state }
+        Stage {
+            stage: testing::Stage::new(role),
+            behaviour,
+            datasets,
+            health,
+            state,
+        }
     }
 
     fn recorded(state: &str) -> Stage {
@@ -149,12 +165,16 @@ impl Stage {
 
 /// Shortly after the recordings were made.
 fn at(seconds: u64) -> Timestamp {
-    Timestamp::at(Duration::from_secs(1_800_000_000 + seconds), Duration::from_secs(10_000 + seconds))
+    Timestamp::at(
+        Duration::from_secs(1_800_000_000 + seconds),
+        Duration::from_secs(10_000 + seconds),
+    )
 }
 
 /// The value of one series on a page.
 fn value<'p>(page: &'p str, series: &str) -> Option<&'p str> {
-    page.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' '))
+    page.lines()
+        .find_map(|line| line.strip_prefix(series)?.strip_prefix(' '))
 }
 
 /// The root folder of a machine with these files.

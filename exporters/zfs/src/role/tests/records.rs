@@ -21,14 +21,21 @@ impl Host {
     /// After a report in which one disk has this state and so many read errors.
     fn with(state: u64, errors: u64) -> Host {
         let root = machine(&[("proc/spl/kstat/zfs/tank/state", "ONLINE\n"), (REPORT, "")]);
-        let host = Host { stage: Stage::new(root.path(), &Config::default()), root, scan: [1, 2, 500] };
+        let host = Host {
+            stage: Stage::new(root.path(), &Config::default()),
+            root,
+            scan: [1, 2, 500],
+        };
         assert_eq!(host.earlier(state, errors), "");
         host
     }
 
     fn reboot(self, boot: &str) -> Host {
         put(self.root.path(), "proc/sys/kernel/random/boot_id", boot).unwrap();
-        Host { stage: Stage::restarted(self.root.path(), &Config::default(), self.stage.state), ..self }
+        Host {
+            stage: Stage::restarted(self.root.path(), &Config::default(), self.stage.state),
+            ..self
+        }
     }
 
     /// The end of the sample of `zfs_disk_earlier_errors` after such a report.
@@ -47,11 +54,16 @@ impl Host {
         fs::write(self.root.path().join(REPORT), report).unwrap();
         self.stage.round(at(0)).unwrap();
         let page = self.stage.page(at(0));
-        page.lines().filter_map(|line| Some(line.split_once("03\",was=")?.1.replace(['"', '}'], ""))).collect()
+        page.lines()
+            .filter_map(|line| Some(line.split_once("03\",was=")?.1.replace(['"', '}'], "")))
+            .collect()
     }
 
     fn has_failed_disk(&self) -> bool {
-        value(&self.stage.page(at(0)), "zfs_pool_failed_disks{pool=\"tank\"}") == Some("1")
+        value(
+            &self.stage.page(at(0)),
+            "zfs_pool_failed_disks{pool=\"tank\"}",
+        ) == Some("1")
     }
 }
 
@@ -69,15 +81,26 @@ fn a_fault_stays_until_a_later_scrub_is_complete() {
     }
     let mut host = host.reboot("third");
     assert_eq!(host.earlier(ONLINE, 0), "faulted 97");
-    assert!(host.stage.role.explain(at(0)).contains("a fault and 97 errors that ZFS has forgotten"));
+    assert!(
+        host.stage
+            .role
+            .explain(at(0))
+            .contains("a fault and 97 errors that ZFS has forgotten")
+    );
     host.scan = [1, 2, 100];
-    assert_eq!((host.earlier(ONLINE, 0).as_str(), host.has_failed_disk()), ("", false));
+    assert_eq!(
+        (host.earlier(ONLINE, 0).as_str(), host.has_failed_disk()),
+        ("", false)
+    );
 }
 
 #[test]
 fn errors_add_up_and_a_scrub_with_errors_is_not_passed() {
     let mut host = Host::with(ONLINE, 1).reboot("second");
-    assert_eq!((host.earlier(ONLINE, 0).as_str(), host.has_failed_disk()), ("online 1", false));
+    assert_eq!(
+        (host.earlier(ONLINE, 0).as_str(), host.has_failed_disk()),
+        ("online 1", false)
+    );
     host.scan = [1, 2, 600];
     assert_eq!(host.earlier(ONLINE, 2), "online 1");
     assert_eq!(host.reboot("third").earlier(ONLINE, 0), "online 3");
@@ -101,7 +124,8 @@ fn a_file_clears_only_what_happened_before_it_was_touched() {
     let (guid, since) = host.stage.role.history().troubled().next().unwrap();
     let file = fs::File::create(host.stage.state.path().join(format!("clear-{guid}"))).unwrap();
     for (touched, stays) in [(since - 1, true), (since + 1, false)] {
-        file.set_modified(std::time::UNIX_EPOCH + Duration::from_secs(touched)).unwrap();
+        file.set_modified(std::time::UNIX_EPOCH + Duration::from_secs(touched))
+            .unwrap();
         host.earlier(ONLINE, 0);
         host.earlier(ONLINE, 0);
         assert_eq!(host.has_failed_disk(), stays);

@@ -24,11 +24,29 @@ fn the_root_dataset_is_only_read_of_open_pools() {
 /// The pool is ONLINE, but a call that needs its disks would hang.
 #[test]
 fn the_root_dataset_of_a_hung_pool_is_not_read() {
-    let files = ["proc/uptime", "proc/stat", "proc/spl/kstat/zfs/slow/state", "proc/spl/kstat/zfs/slow/txgs"];
-    let files = files.map(|file| (file, bounded::read_text(&fixture("2.3.9/hung").join(file), 1 << 20).unwrap()));
-    let root = machine(&files.each_ref().map(|(path, content)| (*path, content.as_str())));
+    let files = [
+        "proc/uptime",
+        "proc/stat",
+        "proc/spl/kstat/zfs/slow/state",
+        "proc/spl/kstat/zfs/slow/txgs",
+    ];
+    let files = files.map(|file| {
+        (
+            file,
+            bounded::read_text(&fixture("2.3.9/hung").join(file), 1 << 20).unwrap(),
+        )
+    });
+    let root = machine(
+        &files
+            .each_ref()
+            .map(|(path, content)| (*path, content.as_str())),
+    );
     fs::create_dir_all(root.path().join("dev/zfs")).unwrap();
-    fs::copy(fixture("2.3.9/healthy/dev/zfs/tank.pool_stats"), root.path().join("dev/zfs/slow.pool_stats")).unwrap();
+    fs::copy(
+        fixture("2.3.9/healthy/dev/zfs/tank.pool_stats"),
+        root.path().join("dev/zfs/slow.pool_stats"),
+    )
+    .unwrap();
     let stage = Stage::new(root.path(), &Config::default());
     stage.round(at(0)).unwrap();
     assert_eq!(asked(&stage), [""; 0]);
@@ -63,17 +81,33 @@ fn the_space_that_can_still_be_written_is_shown() {
     let (root, stage) = failures::reported();
     let space = |stage: &Stage| {
         let page = stage.page(at(1));
-        let number = |family: &str| value(&page, &format!("{family}{{pool=\"tank\"}}")).map(str::to_owned);
-        [number("zfs_pool_available_bytes"), number("zfs_pool_usable_bytes")]
+        let number =
+            |family: &str| value(&page, &format!("{family}{{pool=\"tank\"}}")).map(str::to_owned);
+        [
+            number("zfs_pool_available_bytes"),
+            number("zfs_pool_usable_bytes"),
+        ]
     };
-    assert_eq!(space(&stage), [None, None], "it is unknown whether the pool hangs");
+    assert_eq!(
+        space(&stage),
+        [None, None],
+        "it is unknown whether the pool hangs"
+    );
 
     for file in ["proc/uptime", "proc/stat", "proc/spl/kstat/zfs/tank/txgs"] {
         fs::copy(fixture("2.3.9/healthy").join(file), root.path().join(file)).unwrap();
     }
     stage.round(at(1)).unwrap();
-    assert_eq!(space(&stage), [None, None], "there is no reply for the root dataset");
-    assert!(!stage.role.explain(at(1)).contains("of data"), "{}", stage.role.explain(at(1)));
+    assert_eq!(
+        space(&stage),
+        [None, None],
+        "there is no reply for the root dataset"
+    );
+    assert!(
+        !stage.role.explain(at(1)).contains("of data"),
+        "{}",
+        stage.role.explain(at(1))
+    );
 
     let answers = |available| {
         let properties = properties(&[("used", 42), ("available", available)]);

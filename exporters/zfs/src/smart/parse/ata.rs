@@ -1,41 +1,83 @@
-//! SATA disks. What an attribute means is up to the maker, so it counts only under a name that smartctl's `drivedb.h` has for it.
+//! SATA disks. What an attribute means is up to the maker, so it counts only under a name that
+//! smartctl's `drivedb.h` has for it.
 
 use super::wire::{Attribute, Output, Status};
 use super::{Errors, Problem, Reading, Test, has_failed, wear};
 
-/// The attributes that count errors. Under other names the same numbers are amounts of data, or errors that were corrected.
+/// The attributes that count errors. Under other names the same numbers are amounts of data, or
+/// errors that were corrected.
 const COUNTS: [(Errors, u8, &[&str]); 6] = [
-    (Errors::Reallocated, 5, &["Reallocate", "Retired_Block_Count", "Runtime_Bad_Block", "New_Bad_Bl", "Later_Bad_Bl"]),
-    // This one never goes down, so it does not show what cannot be read now. The next row has priority.
+    (
+        Errors::Reallocated,
+        5,
+        &[
+            "Reallocate",
+            "Retired_Block_Count",
+            "Runtime_Bad_Block",
+            "New_Bad_Bl",
+            "Later_Bad_Bl",
+        ],
+    ),
+    // This one never goes down, so it does not show what cannot be read now. The next row has
+    // priority.
     (Errors::Read, 197, &["Total_Pending_Sectors"]),
-    (Errors::Read, 187, &["Reported_Uncorrect", "Reported_UE", "Uncorrectable_E"]),
-    (Errors::Pending, 197, &["Current_Pending_Sector", "Pending_Sector_Count"]),
+    (
+        Errors::Read,
+        187,
+        &["Reported_Uncorrect", "Reported_UE", "Uncorrectable_E"],
+    ),
+    (
+        Errors::Pending,
+        197,
+        &["Current_Pending_Sector", "Pending_Sector_Count"],
+    ),
     (
         Errors::Uncorrectable,
         198,
-        &["Offline_Uncorrectable", "Uncorrectable_Sector", "Offline_Scan_UNC", "Total_Offl_Unc"],
+        &[
+            "Offline_Uncorrectable",
+            "Uncorrectable_Sector",
+            "Offline_Scan_UNC",
+            "Total_Offl_Unc",
+        ],
     ),
-    (Errors::Cable, 199, &["UDMA_CRC_Error", "CRC_Error", "SATA_CRC_Error"]),
+    (
+        Errors::Cable,
+        199,
+        &["UDMA_CRC_Error", "CRC_Error", "SATA_CRC_Error"],
+    ),
 ];
-/// Words in the names of attributes that count defects. Others reach their threshold by age, such as the count of load cycles.
-const DEFECTS: [&str; 10] =
-    ["Error", "Fail", "Bad_Bl", "Realloc", "Retired", "Uncorr", "Pending", "Retry", "Reserv", "Rsvd"];
+/// Words in the names of attributes that count defects. Others reach their threshold by age, such
+/// as the count of load cycles.
+const DEFECTS: [&str; 10] = [
+    "Error", "Fail", "Bad_Bl", "Realloc", "Retired", "Uncorr", "Pending", "Retry", "Reserv", "Rsvd",
+];
 /// Errors whose cause is outside the disk.
 const NO_DEFECTS: [&str; 4] = ["CRC", "SATA", "G-Sense", "Power_Fail"];
 const TEMPERATURES: [u8; 2] = [190, 194];
 
 pub(super) fn reading(output: &Output, status: &Status) -> Reading {
-    let attributes = output.ata_smart_attributes.as_ref().map_or(&[][..], |all| &all.table);
+    let attributes = output
+        .ata_smart_attributes
+        .as_ref()
+        .map_or(&[][..], |all| &all.table);
     let problems = attributes.iter().filter_map(problem);
-    // For an SSD that it does not know, smartctl prints the names that these two have on hard disks.
-    let is_unknown_ssd = output.rotation_rate == Some(0) && output.in_smartctl_database == Some(false);
-    let counts = COUNTS.iter().filter(|(_, id, _)| !(is_unknown_ssd && [197, 198].contains(id)));
+    // For an SSD that it does not know, smartctl prints the names that these two have on hard
+    // disks.
+    let is_unknown_ssd =
+        output.rotation_rate == Some(0) && output.in_smartctl_database == Some(false);
+    let counts = COUNTS
+        .iter()
+        .filter(|(_, id, _)| !(is_unknown_ssd && [197, 198].contains(id)));
     let errors = counts.filter_map(|(kind, id, names)| {
-        let is_it = |one: &&Attribute| one.id == *id && names.iter().any(|name| one.name.starts_with(name));
+        let is_it =
+            |one: &&Attribute| one.id == *id && names.iter().any(|name| one.name.starts_with(name));
         Some((*kind, count(attributes.iter().find(is_it)?)?))
     });
     Reading {
-        problems: problems.chain((!status.passed).then_some(Problem::Health)).collect(),
+        problems: problems
+            .chain((!status.passed).then_some(Problem::Health))
+            .collect(),
         has_failed_test: self_tests(output),
         errors: errors.collect(),
         wear: wear::percent(output, attributes),
@@ -53,17 +95,26 @@ fn problem(attribute: &Attribute) -> Option<Problem> {
     }
 }
 
-/// Whether an attribute shows that the disk is failing; `None` if the attributes or their thresholds are missing.
+/// Whether an attribute shows that the disk is failing; `None` if the attributes or their
+/// thresholds are missing.
 pub(super) fn has_failed_attribute(output: Output) -> Option<bool> {
     let attributes = without_damaged_tables(output).ata_smart_attributes?.table;
     let has_thresholds = attributes.iter().any(|one| one.when_failed.is_some());
-    has_thresholds.then(|| attributes.iter().any(|one| problem(one) == Some(Problem::Health)))
+    has_thresholds.then(|| {
+        attributes
+            .iter()
+            .any(|one| problem(one) == Some(Problem::Health))
+    })
 }
 
-/// The count in an attribute. Its raw value can hold several numbers; smartctl prints the count first, as in `8 (0 2)`.
+/// The count in an attribute. Its raw value can hold several numbers; smartctl prints the count
+/// first, as in `8 (0 2)`.
 fn count(attribute: &Attribute) -> Option<u64> {
     let text = attribute.raw.string.as_str();
-    let first = text.split_once(" (").or(text.split_once('/')).map_or(text, |(first, _)| first);
+    let first = text
+        .split_once(" (")
+        .or(text.split_once('/'))
+        .map_or(text, |(first, _)| first);
     first.parse::<u32>().ok().map(u64::from)
 }
 
@@ -72,10 +123,15 @@ fn counts_defects(attribute: &Attribute) -> bool {
     has_one_of(&DEFECTS) && !has_one_of(&NO_DEFECTS)
 }
 
-/// Leaves out what smartctl has taken from a table with a wrong checksum. The names of the tables are those of `atacmds.cpp`.
+/// Leaves out what smartctl has taken from a table with a wrong checksum. The names of the tables
+/// are those of `atacmds.cpp`.
 pub(super) fn without_damaged_tables(mut output: Output) -> Output {
     let [values, thresholds, tests] = ["Attribute Data", "Attribute Thresholds", "Self-Test Log"]
-        .map(|table| output.says(&format!("SMART {table} Structure error: invalid SMART checksum")));
+        .map(|table| {
+            output.says(&format!(
+                "SMART {table} Structure error: invalid SMART checksum"
+            ))
+        });
     if values {
         output = Output {
             ata_smart_attributes: None,
@@ -90,7 +146,11 @@ pub(super) fn without_damaged_tables(mut output: Output) -> Output {
         }
     }
     if thresholds {
-        output.ata_smart_attributes.iter_mut().flat_map(|all| &mut all.table).for_each(|one| one.when_failed = None);
+        output
+            .ata_smart_attributes
+            .iter_mut()
+            .flat_map(|all| &mut all.table)
+            .for_each(|one| one.when_failed = None);
     }
     if tests {
         output.ata_smart_self_test_log = None;
@@ -100,9 +160,11 @@ pub(super) fn without_damaged_tables(mut output: Output) -> Output {
 
 fn self_tests(output: &Output) -> Option<bool> {
     let log = output.ata_smart_self_test_log.as_ref()?.values().next()?;
-    Some(has_failed(log.table.iter().map(|test| match (test.kind.value & 0x7f, test.status.value >> 4) {
-        (_, 3..=8) => Test::Failed,
-        (2, 0) => Test::AllPassed,
-        _ => Test::Other,
+    Some(has_failed(log.table.iter().map(|test| {
+        match (test.kind.value & 0x7f, test.status.value >> 4) {
+            (_, 3..=8) => Test::Failed,
+            (2, 0) => Test::AllPassed,
+            _ => Test::Other,
+        }
     })))
 }

@@ -11,7 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::disks::Medium;
 use wire::Output;
 
-/// The bits of the exit status for a wrong command line and for a device that cannot be opened or identified.
+/// The bits of the exit status for a wrong command line and for a device that cannot be opened or
+/// identified.
 const NOT_ASKED: u8 = 0b11;
 /// The bit of the exit status for a disk that reports a failure.
 const DISK_FAILING: u8 = 0b1000;
@@ -21,7 +22,8 @@ const TEXT_LIMIT: usize = 200;
 gjallarhorn_metrics::label_values! {
     /// What a disk reports about itself.
     pub enum Problem {
-        /// Its overall assessment is "failed", or an attribute that predicts a failure is at its threshold.
+        /// Its overall assessment is "failed", or an attribute that predicts a failure is at its
+        /// threshold.
         Health = "health",
         /// It accepts no more writes.
         ReadOnly = "read_only",
@@ -126,10 +128,16 @@ pub fn scan(text: &str) -> Result<Scan, Unread> {
         return Err(why_not(&output));
     }
     let numbers = |device: &wire::Device| {
-        let (host, disk) = (device.name.strip_prefix("/dev/bus/")?, device.kind.strip_prefix("megaraid,")?);
+        let (host, disk) = (
+            device.name.strip_prefix("/dev/bus/")?,
+            device.kind.strip_prefix("megaraid,")?,
+        );
         host.parse().ok().zip(disk.parse().ok())
     };
-    Ok(Scan { megaraid: output.devices.iter().filter_map(numbers).collect(), version: output.smartctl.version })
+    Ok(Scan {
+        megaraid: output.devices.iter().filter_map(numbers).collect(),
+        version: output.smartctl.version,
+    })
 }
 
 /// Parses the output of smartctl about one device.
@@ -139,12 +147,25 @@ pub fn answer(text: &str) -> Answer {
         Ok(output) => ata::without_damaged_tables(output),
         Err(unread) => return Answer::from(unread),
     };
-    let protocol = output.device.as_ref().map(|device| device.protocol.as_str());
-    let medium = output.rotation_rate.map(|rate| if rate == 0 { Medium::Ssd } else { Medium::Hdd });
+    let protocol = output
+        .device
+        .as_ref()
+        .map(|device| device.protocol.as_str());
+    let medium = output
+        .rotation_rate
+        .map(|rate| if rate == 0 { Medium::Ssd } else { Medium::Hdd });
     Answer {
         serial: output.serial_number.as_deref().and_then(printable),
-        model: output.model_name.as_deref().or(output.scsi_model_name.as_deref()).and_then(printable),
-        medium: if protocol == Some("NVMe") { Some(Medium::Nvme) } else { medium },
+        model: output
+            .model_name
+            .as_deref()
+            .or(output.scsi_model_name.as_deref())
+            .and_then(printable),
+        medium: if protocol == Some("NVMe") {
+            Some(Medium::Nvme)
+        } else {
+            medium
+        },
         is_scsi: protocol == Some("SCSI"),
         reading: reading(&output, protocol),
     }
@@ -157,12 +178,19 @@ pub(super) fn has_failed_attribute(text: &str) -> Option<bool> {
 
 impl From<Unread> for Answer {
     fn from(unread: Unread) -> Answer {
-        Answer { serial: None, model: None, medium: None, is_scsi: false, reading: Err(unread) }
+        Answer {
+            serial: None,
+            model: None,
+            medium: None,
+            is_scsi: false,
+            reading: Err(unread),
+        }
     }
 }
 
 fn output(text: &str) -> Result<Output, Unread> {
-    let output: Output = serde_json::from_str(text).map_err(|error| malformed(&error.to_string()))?;
+    let output: Output =
+        serde_json::from_str(text).map_err(|error| malformed(&error.to_string()))?;
     match output.json_format_version.first() {
         Some(1) => Ok(output),
         _ => Err(malformed("it has another format than version 1")),
@@ -171,11 +199,17 @@ fn output(text: &str) -> Result<Output, Unread> {
 
 fn reading(output: &Output, protocol: Option<&str>) -> Result<Reading, Unread> {
     let exit = output.smartctl.exit_status;
-    let Some(status) = output.smart_status.as_ref().filter(|_| exit & NOT_ASKED == 0) else {
+    let Some(status) = output
+        .smart_status
+        .as_ref()
+        .filter(|_| exit & NOT_ASKED == 0)
+    else {
         return Err(why_not(output));
     };
     if status.passed && exit & DISK_FAILING != 0 {
-        return Err(malformed("the disk has passed, but the exit status says that it is failing"));
+        return Err(malformed(
+            "the disk has passed, but the exit status says that it is failing",
+        ));
     }
     let own = match protocol {
         Some("ATA") => ata::reading(output, status),
@@ -184,10 +218,21 @@ fn reading(output: &Output, protocol: Option<&str>) -> Result<Reading, Unread> {
         _ => return Err(malformed("it names no known protocol")),
     };
     // A SCSI disk without a sensor has 0.
-    let celsius = output.temperature.as_ref().and_then(|temperature| temperature.current);
+    let celsius = output
+        .temperature
+        .as_ref()
+        .and_then(|temperature| temperature.current);
     let temperature = celsius.filter(|celsius| (-40..=150).contains(celsius) && *celsius != 0);
-    let hours = output.power_on_time.as_ref().and_then(|time| time.hours).filter(|hours| *hours < 1_000_000);
-    Ok(Reading { temperature: temperature.and_then(|celsius| celsius.try_into().ok()), hours, ..own })
+    let hours = output
+        .power_on_time
+        .as_ref()
+        .and_then(|time| time.hours)
+        .filter(|hours| *hours < 1_000_000);
+    Ok(Reading {
+        temperature: temperature.and_then(|celsius| celsius.try_into().ok()),
+        hours,
+        ..own
+    })
 }
 
 /// Why the output has no assessment of the disk.
@@ -195,10 +240,17 @@ fn why_not(output: &Output) -> Unread {
     let says = |words: &str| output.says(words);
     match &output.smart_support {
         // smartctl takes every error of its question for the mode SLEEP, also a missing right.
-        _ if says("Device is in SLEEP mode") || says("CHECK POWER MODE") && output.serial_number.is_none() => {
+        _ if says("Device is in SLEEP mode")
+            || says("CHECK POWER MODE") && output.serial_number.is_none() =>
+        {
             Unread::ModeUnknown
         }
-        _ if says("Device is in ") || says("device is NOT READY") || says("device becoming ready") => Unread::Asleep,
+        _ if says("Device is in ")
+            || says("device is NOT READY")
+            || says("device becoming ready") =>
+        {
+            Unread::Asleep
+        }
         _ if says("Unknown USB bridge") => Unread::UnknownBridge,
         _ if says("Unsupported USB bridge") || says("NO MEDIUM present") => Unread::Unsupported,
         // Before 7.3 there is no field for it.
@@ -206,13 +258,22 @@ fn why_not(output: &Output) -> Unread {
         // Disks that are made by a RAID controller.
         _ if says("please try adding '-d") || says("requires option '-d") => Unread::Unsupported,
         Some(support) if !support.available => Unread::Unsupported,
-        Some(support) if support.enabled == Some(false) => {
-            Unread::Failed("SMART is switched off in the disk; `smartctl -s on` switches it on".to_owned())
-        }
+        Some(support) if support.enabled == Some(false) => Unread::Failed(
+            "SMART is switched off in the disk; `smartctl -s on` switches it on".to_owned(),
+        ),
         _ => {
-            let is_error = |line: &&str| ["failed", "Failed", "error"].iter().any(|word| line.contains(word));
+            let is_error = |line: &&str| {
+                ["failed", "Failed", "error"]
+                    .iter()
+                    .any(|word| line.contains(word))
+            };
             let error = output.lines().find(is_error).or(output.messages().next());
-            let status = || format!("smartctl has no assessment (exit status {})", output.smartctl.exit_status);
+            let status = || {
+                format!(
+                    "smartctl has no assessment (exit status {})",
+                    output.smartctl.exit_status
+                )
+            };
             Unread::Failed(error.and_then(printable).unwrap_or_else(status))
         }
     }
@@ -240,6 +301,14 @@ fn malformed(why: &str) -> Unread {
 /// A short text on one line; `None` if it is empty.
 fn printable(text: &str) -> Option<String> {
     let letters = text.trim().chars().take(TEXT_LIMIT);
-    let text: String = letters.map(|letter| if letter.is_ascii_graphic() { letter } else { ' ' }).collect();
+    let text: String = letters
+        .map(|letter| {
+            if letter.is_ascii_graphic() {
+                letter
+            } else {
+                ' '
+            }
+        })
+        .collect();
     Some(text.trim().to_owned()).filter(|text| !text.is_empty())
 }

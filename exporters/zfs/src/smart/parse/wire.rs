@@ -1,4 +1,5 @@
-//! The fields of `smartctl --json` that are used. Source: `ataprint.cpp`, `scsiprint.cpp` and `nvmeprint.cpp` of smartmontools 7.3 to 7.5.
+//! The fields of `smartctl --json` that are used. Source: `ataprint.cpp`, `scsiprint.cpp` and
+//! `nvmeprint.cpp` of smartmontools 7.3 to 7.5.
 
 use std::collections::BTreeMap;
 
@@ -32,20 +33,28 @@ pub(super) struct Output {
     pub(super) scsi_pending_defects: Option<Defects>,
     pub(super) scsi_error_counter_log: Option<BTreeMap<String, ScsiErrors>>,
     pub(super) scsi_percentage_used_endurance_indicator: Option<u8>,
-    /// With the keys that have a number in their name: `scsi_self_test_0`, and `smartctl_0012_u` for a line that has no field.
+    /// With the keys that have a number in their name: `scsi_self_test_0`, and `smartctl_0012_u`
+    /// for a line that has no field.
     #[serde(flatten)]
     pub(super) rest: BTreeMap<String, Value>,
 }
 
 impl Output {
     pub(super) fn messages(&self) -> impl Iterator<Item = &str> {
-        self.smartctl.messages.iter().map(|message| message.string.as_str())
+        self.smartctl
+            .messages
+            .iter()
+            .map(|message| message.string.as_str())
     }
 
     /// The messages, and then the lines that have no field.
     pub(super) fn lines(&self) -> impl Iterator<Item = &str> {
-        let unparsed = self.rest.iter().filter(|(key, _)| key.starts_with("smartctl_"));
-        self.messages().chain(unparsed.filter_map(|(_, line)| line.as_str()))
+        let unparsed = self
+            .rest
+            .iter()
+            .filter(|(key, _)| key.starts_with("smartctl_"));
+        self.messages()
+            .chain(unparsed.filter_map(|(_, line)| line.as_str()))
     }
 
     pub(super) fn says(&self, words: &str) -> bool {

@@ -1,5 +1,6 @@
-//! Tests of the role with a made-up sysfs and a fake smartctl. Its answers are those in `fixtures/smart`, which smartctl wrote for
-//! disks of QEMU, changed as the source of smartmontools says.
+//! Tests of the role with a made-up sysfs and a fake smartctl. Its answers are those in
+//! `fixtures/smart`, which smartctl wrote for disks of QEMU, changed as the source of smartmontools
+//! says.
 
 mod finding;
 mod pages;
@@ -26,14 +27,21 @@ const HOUR: u64 = 3600;
 const DAY: u64 = 24 * HOUR;
 
 fn recorded(name: &str) -> String {
-    bounded::read_text(&Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("fixtures/smart/{name}.json")), 1 << 20)
-        .unwrap()
+    bounded::read_text(
+        &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("fixtures/smart/{name}.json")),
+        1 << 20,
+    )
+    .unwrap()
 }
 
 /// A recording with other values for some keys.
 fn changed(name: &str, changes: &Value) -> Value {
     let mut output: Value = serde_json::from_str(&recorded(name)).unwrap();
-    changes.as_object().unwrap().iter().for_each(|(key, value)| output[key] = value.clone());
+    changes
+        .as_object()
+        .unwrap()
+        .iter()
+        .for_each(|(key, value)| output[key] = value.clone());
     output
 }
 
@@ -43,8 +51,10 @@ fn attribute(id: u8, name: &str, raw: &str) -> Value {
 
 /// A SATA hard disk with so many pending sectors.
 fn hard_disk(serial: &str, pending: u64) -> Value {
-    let table =
-        [attribute(5, "Reallocated_Sector_Ct", "3"), attribute(197, "Current_Pending_Sector", &pending.to_string())];
+    let table = [
+        attribute(5, "Reallocated_Sector_Ct", "3"),
+        attribute(197, "Current_Pending_Sector", &pending.to_string()),
+    ];
     changed(
         "7.4-sata",
         &json!({"serial_number": serial, "rotation_rate": 5400, "ata_smart_attributes": {"table": table}}),
@@ -59,13 +69,18 @@ fn sas(changes: &Value) -> Value {
         "scsi_error_counter_log": {"read": {"total_uncorrected_errors": 2}, "write": {"total_uncorrected_errors": 1}},
     });
     let mut output = changed("7.3-megaraid-no-smart", &healthy);
-    changes.as_object().unwrap().iter().for_each(|(key, value)| output[key] = value.clone());
+    changes
+        .as_object()
+        .unwrap()
+        .iter()
+        .for_each(|(key, value)| output[key] = value.clone());
     output
 }
 
 /// The output when smartctl ends early.
 fn refusal(exit: u8, message: &str) -> String {
-    let smartctl = json!({"version": [7, 4], "exit_status": exit, "messages": [{"string": message}]});
+    let smartctl =
+        json!({"version": [7, 4], "exit_status": exit, "messages": [{"string": message}]});
     json!({"json_format_version": [1, 0], "smartctl": smartctl}).to_string()
 }
 
@@ -99,7 +114,14 @@ struct Machine {
 impl Machine {
     fn new() -> Machine {
         let (root, now) = (tempfile::tempdir().unwrap(), 1_800_000_000);
-        let machine = Machine { root, config: "{}", disks: Mutex::default(), version: Some([7, 4]), busy: None, now };
+        let machine = Machine {
+            root,
+            config: "{}",
+            disks: Mutex::default(),
+            version: Some([7, 4]),
+            busy: None,
+            now,
+        };
         machine.write("proc/sys/kernel/random/boot_id", "first");
         machine
     }
@@ -114,14 +136,21 @@ impl Machine {
     fn block(&self, name: &str, address: &str, serial: &str) {
         self.write(&format!("sys/devices/{address}/serial"), serial);
         self.write(&format!("sys/class/block/{name}/queue/rotational"), "1");
-        let link = self.root.path().join(format!("sys/class/block/{name}/device"));
+        let link = self
+            .root
+            .path()
+            .join(format!("sys/class/block/{name}/device"));
         std::os::unix::fs::symlink(format!("../../../devices/{address}"), link).unwrap();
         self.use_disk(name);
     }
 
     /// Adds a disk on a SATA port.
     fn plug(&self, name: &str, output: &Value) {
-        self.block(name, &format!("{}:0:0:0", name.as_bytes()[2]), output["serial_number"].as_str().unwrap());
+        self.block(
+            name,
+            &format!("{}:0:0:0", name.as_bytes()[2]),
+            output["serial_number"].as_str().unwrap(),
+        );
         self.answers(name, output);
     }
 
@@ -140,7 +169,8 @@ impl Machine {
     /// Writes to a block device.
     fn use_disk(&self, name: &str) {
         let path = format!("sys/class/block/{name}/stat");
-        let before = bounded::read_text(&self.root.path().join(&path), 1 << 20).unwrap_or("1 0 8 0 1 0 ".to_owned());
+        let before = bounded::read_text(&self.root.path().join(&path), 1 << 20)
+            .unwrap_or("1 0 8 0 1 0 ".to_owned());
         self.write(&path, &(before + "8"));
     }
 
@@ -156,7 +186,10 @@ impl Machine {
     }
 
     fn time(&self) -> Timestamp {
-        Timestamp { unix: Duration::from_secs(self.now), ..Timestamp::now() }
+        Timestamp {
+            unix: Duration::from_secs(self.now),
+            ..Timestamp::now()
+        }
     }
 
     /// A new exporter after its first round.
@@ -169,7 +202,10 @@ impl Machine {
     /// The samples whose name begins like this, without it.
     fn samples(&self, start: &str) -> Vec<String> {
         let page = self.stage().page(self.time());
-        page.lines().filter_map(|line| line.strip_prefix(start)).map(str::to_owned).collect()
+        page.lines()
+            .filter_map(|line| line.strip_prefix(start))
+            .map(str::to_owned)
+            .collect()
     }
 
     fn explain(&self) -> String {
@@ -180,28 +216,53 @@ impl Machine {
 impl Tools for Machine {
     fn smartctl(&self, arguments: &[&str]) -> Result<String, String> {
         let version = self.version.ok_or("smartctl is not installed")?;
-        let option = |name| arguments.iter().position(|word| *word == name).map(|place| arguments[place + 1]);
+        let option = |name| {
+            arguments
+                .iter()
+                .position(|word| *word == name)
+                .map(|place| arguments[place + 1])
+        };
         let mut disks = lock(&self.disks);
         if arguments.contains(&"--scan") {
             let raid = disks.keys().filter(|name| name.starts_with("megaraid"));
-            let devices: Vec<_> =
-                raid.map(|kind| json!({"name": "/dev/bus/0", "type": kind, "protocol": "SCSI"})).collect();
+            let devices: Vec<_> = raid
+                .map(|kind| json!({"name": "/dev/bus/0", "type": kind, "protocol": "SCSI"}))
+                .collect();
             let smartctl = json!({"version": version, "exit_status": 0});
-            return Ok(json!({"json_format_version": [1, 0], "smartctl": smartctl, "devices": devices}).to_string());
+            return Ok(
+                json!({"json_format_version": [1, 0], "smartctl": smartctl, "devices": devices})
+                    .to_string(),
+            );
         }
         let name = arguments.last().unwrap().strip_prefix("/dev/").unwrap();
-        let disk = disks.get_mut(if name == "bus/0" { option("-d").unwrap() } else { name }).unwrap();
+        let disk = disks
+            .get_mut(if name == "bus/0" {
+                option("-d").unwrap()
+            } else {
+                name
+            })
+            .unwrap();
         disk.asked += 1;
         Ok(match (option("-n"), disk.hides_mode) {
-            (Some("standby,3,5"), _) if version < [7, 3] => refusal(1, "=======> INVALID ARGUMENT TO -n: standby,3,5"),
+            (Some("standby,3,5"), _) if version < [7, 3] => {
+                refusal(1, "=======> INVALID ARGUMENT TO -n: standby,3,5")
+            }
             _ if disk.needs_type.is_some() && option("-d").is_none() => {
                 refusal(1, "Unknown USB bridge [0x1:0x2 (0x3)]")
             }
-            _ if disk.needs_type.is_some_and(|kind| option("-d") != Some(kind)) => {
-                refusal(2, "Read Device Identity failed: scsi error unsupported field in scsi command")
+            _ if disk
+                .needs_type
+                .is_some_and(|kind| option("-d") != Some(kind)) =>
+            {
+                refusal(
+                    2,
+                    "Read Device Identity failed: scsi error unsupported field in scsi command",
+                )
             }
             (Some("standby,3,5"), Some(message)) => refusal(5, message),
-            (Some("standby,3,5"), None) if disk.is_asleep => refusal(3, "Device is in STANDBY mode, exit(3)"),
+            (Some("standby,3,5"), None) if disk.is_asleep => {
+                refusal(3, "Device is in STANDBY mode, exit(3)")
+            }
             _ if option("-b") == Some("exit") && disk.output.contains("invalid SMART checksum") => {
                 refusal(4, "invalid SMART checksum")
             }

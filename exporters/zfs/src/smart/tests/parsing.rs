@@ -19,7 +19,10 @@ fn the_recordings_are_read() {
     for name in ["7.3-nvme-failing", "7.4-nvme-failing"] {
         let answer = answer(&recorded(name));
         let reading = answer.reading.unwrap();
-        assert_eq!((answer.serial.as_deref(), reading.temperature), (Some("RIGNVMEK7PZ"), Some(50)));
+        assert_eq!(
+            (answer.serial.as_deref(), reading.temperature),
+            (Some("RIGNVMEK7PZ"), Some(50))
+        );
         assert_eq!(reading.problems, [Problem::Health].into());
     }
     for name in ["7.3-sata", "7.4-sata"] {
@@ -32,19 +35,40 @@ fn the_recordings_are_read() {
         };
         assert_eq!(answer(&recorded(name)).reading, Ok(expected));
     }
-    assert_eq!(answer(&recorded("7.3-megaraid-no-smart")).reading, Err(Unread::Unsupported));
+    assert_eq!(
+        answer(&recorded("7.3-megaraid-no-smart")).reading,
+        Err(Unread::Unsupported)
+    );
     let line = "SMART support is:     Unavailable - device lacks SMART capability.";
-    let older = changed("7.3-megaraid-no-smart", &json!({"smart_support": null, "smartctl_0014_u": line}));
+    let older = changed(
+        "7.3-megaraid-no-smart",
+        &json!({"smart_support": null, "smartctl_0014_u": line}),
+    );
     assert_eq!(answer(&older.to_string()).reading, Err(Unread::Unsupported));
 }
 
 #[test]
 fn an_attribute_counts_only_with_a_known_name_and_a_plain_number() {
     for (id, name, raw, expected) in [
-        (5, "Reallocated_Sector_Ct", "8 (2000 0)", Some((Errors::Reallocated, 8))),
+        (
+            5,
+            "Reallocated_Sector_Ct",
+            "8 (2000 0)",
+            Some((Errors::Reallocated, 8)),
+        ),
         (187, "Reported_Uncorrect", "2", Some((Errors::Read, 2))),
-        (198, "Uncorrectable_Sector_Ct", "1/5000", Some((Errors::Uncorrectable, 1))),
-        (199, "UDMA_CRC_Error_Count", "3118119", Some((Errors::Cable, 3_118_119))),
+        (
+            198,
+            "Uncorrectable_Sector_Ct",
+            "1/5000",
+            Some((Errors::Uncorrectable, 1)),
+        ),
+        (
+            199,
+            "UDMA_CRC_Error_Count",
+            "3118119",
+            Some((Errors::Cable, 3_118_119)),
+        ),
         (197, "Total_Pending_Sectors", "4", Some((Errors::Read, 4))),
         (197, "Current_Pending_ECC_Cnt", "1", None),
         (198, "Host_Reads_GiB", "7000", None),
@@ -53,8 +77,15 @@ fn an_attribute_counts_only_with_a_known_name_and_a_plain_number() {
         (197, "Current_Pending_Sector", "281474976710655", None),
         (197, "Current_Pending_Sector", "0x0008", None),
     ] {
-        let output = changed("7.4-sata", &json!({"ata_smart_attributes": {"table": [attribute(id, name, raw)]}}));
-        assert_eq!(read(&output).errors, expected.into_iter().collect(), "{name} {raw}");
+        let output = changed(
+            "7.4-sata",
+            &json!({"ata_smart_attributes": {"table": [attribute(id, name, raw)]}}),
+        );
+        assert_eq!(
+            read(&output).errors,
+            expected.into_iter().collect(),
+            "{name} {raw}"
+        );
     }
     let mut unknown_ssd = hard_disk("A", 5);
     unknown_ssd["rotation_rate"] = json!(0);
@@ -72,57 +103,120 @@ fn heat_is_no_failure() {
     };
     let found = [0, 1, 2, 8, 0x10, 6].map(|warning| problems(&nvme(warning)));
     let (health, heat) = (Problem::Health, Problem::Temperature);
-    assert_eq!(found, [&[][..], &[Problem::Spare], &[heat], &[Problem::ReadOnly], &[health], &[health, heat]]);
+    assert_eq!(
+        found,
+        [
+            &[][..],
+            &[Problem::Spare],
+            &[heat],
+            &[Problem::ReadOnly],
+            &[health],
+            &[health, heat]
+        ]
+    );
     let scsi = |asc: u8, ascq: u8| {
-        problems(&sas(&json!({"smart_status": {"passed": false, "scsi": {"asc": asc, "ascq": ascq}}})))
+        problems(&sas(
+            &json!({"smart_status": {"passed": false, "scsi": {"asc": asc, "ascq": ascq}}}),
+        ))
     };
     assert_eq!([scsi(0x0b, 1), scsi(0x5d, 1)], [[heat], [health]]);
     let ata = |id: u8, when: &str| {
         let mut one = attribute(id, "Any", "1");
         one["when_failed"] = json!(when);
-        problems(&changed("7.4-sata", &json!({"ata_smart_attributes": {"table": [one]}})))
+        problems(&changed(
+            "7.4-sata",
+            &json!({"ata_smart_attributes": {"table": [one]}}),
+        ))
     };
-    assert_eq!([ata(190, "now"), ata(5, "now"), ata(5, "past"), ata(9, "now")], [&[heat][..], &[health], &[], &[]]);
+    assert_eq!(
+        [
+            ata(190, "now"),
+            ata(5, "now"),
+            ata(5, "past"),
+            ata(9, "now")
+        ],
+        [&[heat][..], &[health], &[], &[]]
+    );
 }
 
 #[test]
 fn a_failed_self_test_counts_until_an_extended_one_passes() {
     // The newest first: short or extended, and passed, aborted or failed.
-    for (tests, expected) in [("sf", true), ("sp ef", true), ("ea ef", true), ("ep sf", false), ("sp ea", false)] {
+    for (tests, expected) in [
+        ("sf", true),
+        ("sp ef", true),
+        ("ea ef", true),
+        ("ep sf", false),
+        ("sp ea", false),
+    ] {
         let codes = |failed: u8| {
             let code = move |test: &str| {
-                let result = [("p", 0), ("a", 1), ("f", failed)].iter().find(|(end, _)| test.ends_with(end)).unwrap().1;
-                (json!({"value": if test.starts_with('e') { 2 } else { 1 }}), result)
+                let result = [("p", 0), ("a", 1), ("f", failed)]
+                    .iter()
+                    .find(|(end, _)| test.ends_with(end))
+                    .unwrap()
+                    .1;
+                (
+                    json!({"value": if test.starts_with('e') { 2 } else { 1 }}),
+                    result,
+                )
             };
             tests.split(' ').map(code)
         };
-        let ata: Vec<_> =
-            codes(7).map(|(kind, result)| json!({"type": kind, "status": {"value": result << 4}})).collect();
-        let nvme =
-            codes(7).map(|(kind, result)| json!({"self_test_code": kind, "self_test_result": {"value": result}}));
+        let ata: Vec<_> = codes(7)
+            .map(|(kind, result)| json!({"type": kind, "status": {"value": result << 4}}))
+            .collect();
+        let nvme = codes(7).map(
+            |(kind, result)| json!({"self_test_code": kind, "self_test_result": {"value": result}}),
+        );
         let scsi = codes(5).enumerate().map(|(number, (kind, result))| {
-            (format!("scsi_self_test_{number}"), json!({"code": kind, "result": {"value": result}}))
+            (
+                format!("scsi_self_test_{number}"),
+                json!({"code": kind, "result": {"value": result}}),
+            )
         });
         let outputs = [
-            changed("7.4-sata", &json!({"ata_smart_self_test_log": {"standard": {"table": ata}}})),
-            changed("7.4-nvme", &json!({"nvme_self_test_log": {"table": nvme.collect::<Vec<_>>()}})),
+            changed(
+                "7.4-sata",
+                &json!({"ata_smart_self_test_log": {"standard": {"table": ata}}}),
+            ),
+            changed(
+                "7.4-nvme",
+                &json!({"nvme_self_test_log": {"table": nvme.collect::<Vec<_>>()}}),
+            ),
             sas(&Value::Object(scsi.collect())),
         ];
-        assert_eq!(outputs.map(|output| read(&output).has_failed_test), [Some(expected); 3], "{tests}");
+        assert_eq!(
+            outputs.map(|output| read(&output).has_failed_test),
+            [Some(expected); 3],
+            "{tests}"
+        );
     }
 }
 
 #[test]
 fn sas_disks_and_wear_are_read() {
-    let reading = read(&sas(&json!({"scsi_percentage_used_endurance_indicator": 12, "temperature": {"current": 0}})));
-    assert_eq!(reading.errors, [(Errors::Reallocated, 4), (Errors::Media, 3)].into());
+    let reading = read(&sas(
+        &json!({"scsi_percentage_used_endurance_indicator": 12, "temperature": {"current": 0}}),
+    ));
+    assert_eq!(
+        reading.errors,
+        [(Errors::Reallocated, 4), (Errors::Media, 3)].into()
+    );
     assert_eq!((reading.wear, reading.temperature), (Some(12), None));
     let wear = |model: &str| {
         let mut one = attribute(177, "Wear_Leveling_Count", "2000");
         one["value"] = json!(7);
-        read(&changed("7.4-sata", &json!({"model_name": model, "ata_smart_attributes": {"table": [one]}}))).wear
+        read(&changed(
+            "7.4-sata",
+            &json!({"model_name": model, "ata_smart_attributes": {"table": [one]}}),
+        ))
+        .wear
     };
-    assert_eq!([wear("Samsung SSD 860 EVO"), wear("Other")], [Some(93), None]);
+    assert_eq!(
+        [wear("Samsung SSD 860 EVO"), wear("Other")],
+        [Some(93), None]
+    );
 }
 
 #[test]
@@ -132,8 +226,14 @@ fn wear_is_read_from_the_standard_fields_of_any_maker() {
         let entry = json!({"offset": 8, "value": 97, "flags": {"valid": valid}});
         json!({"ata_device_statistics": {"pages": [{"number": 7, "table": [entry]}]}})
     };
-    assert_eq!([wear(statistics(true)), wear(statistics(false))], [Some(97), None]);
-    assert_eq!(wear(json!({"endurance_used": {"current_percent": 104}})), Some(104));
+    assert_eq!(
+        [wear(statistics(true)), wear(statistics(false))],
+        [Some(97), None]
+    );
+    assert_eq!(
+        wear(json!({"endurance_used": {"current_percent": 104}})),
+        Some(104)
+    );
     for (id, name, raw, expected) in [
         (231, "SSD_Life_Left", "3", Some(97)),
         (245, "Percent_Life_Remaining", "3", Some(97)),
@@ -145,7 +245,8 @@ fn wear_is_read_from_the_standard_fields_of_any_maker() {
         one["value"] = json!(3);
         // smartctl 7.5 guesses from the same attribute.
         for guess in [json!(null), json!({"current_percent": 97})] {
-            let found = wear(json!({"ata_smart_attributes": {"table": [one]}, "endurance_used": guess}));
+            let found =
+                wear(json!({"ata_smart_attributes": {"table": [one]}, "endurance_used": guess}));
             assert_eq!(found, expected, "{name} {raw}");
         }
     }
@@ -163,7 +264,10 @@ fn a_count_of_errors_at_its_threshold_is_a_failure_and_age_is_not() {
     ] {
         let mut one = attribute(id, name, "1");
         one["when_failed"] = json!("now");
-        let found = problems(&changed("7.4-sata", &json!({"ata_smart_attributes": {"table": [one]}})));
+        let found = problems(&changed(
+            "7.4-sata",
+            &json!({"ata_smart_attributes": {"table": [one]}}),
+        ));
         assert_eq!(found == [Problem::Health], is_failure, "{name}");
     }
 }
@@ -176,15 +280,39 @@ fn a_wrong_checksum_costs_only_its_table() {
     for (table, expected) in [
         ("Drive Identity", whole.clone()),
         ("SMART ATA Error Log", whole.clone()),
-        ("SMART Self-Test Log", Reading { has_failed_test: None, ..whole.clone() }),
-        ("SMART Attribute Thresholds", Reading { problems: [].into(), ..whole }),
-        ("SMART Attribute Data", Reading { has_failed_test: Some(false), ..Reading::default() }),
+        (
+            "SMART Self-Test Log",
+            Reading {
+                has_failed_test: None,
+                ..whole.clone()
+            },
+        ),
+        (
+            "SMART Attribute Thresholds",
+            Reading {
+                problems: [].into(),
+                ..whole
+            },
+        ),
+        (
+            "SMART Attribute Data",
+            Reading {
+                has_failed_test: Some(false),
+                ..Reading::default()
+            },
+        ),
     ] {
-        output["smartctl_0019_u"] = json!(format!("Warning! {table} Structure error: invalid SMART checksum."));
+        output["smartctl_0019_u"] = json!(format!(
+            "Warning! {table} Structure error: invalid SMART checksum."
+        ));
         assert_eq!(read(&output), expected, "{table}");
     }
-    output["smartctl"]["messages"] = json!([{"string": "Warning: This result is based on an Attribute check."}]);
-    assert!(matches!(answer(&output.to_string()).reading, Err(Unread::Failed(_))));
+    output["smartctl"]["messages"] =
+        json!([{"string": "Warning: This result is based on an Attribute check."}]);
+    assert!(matches!(
+        answer(&output.to_string()).reading,
+        Err(Unread::Failed(_))
+    ));
 }
 
 #[test]
@@ -202,7 +330,10 @@ fn strange_output_gives_no_reading() {
         exit(8),
     ] {
         let reading = answer(&changed("7.4-nvme", &changes).to_string()).reading;
-        assert!(matches!(reading, Err(Unread::Malformed(_) | Unread::Failed(_))), "{changes}: {reading:?}");
+        assert!(
+            matches!(reading, Err(Unread::Malformed(_) | Unread::Failed(_))),
+            "{changes}: {reading:?}"
+        );
     }
     // Entries in the log of errors, and a log that cannot be read, are common.
     assert_eq!(problems(&changed("7.4-sata", &exit(64 | 4))), []);

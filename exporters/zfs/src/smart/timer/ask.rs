@@ -9,21 +9,34 @@ use crate::smart::config::{Config, DiskKey};
 use crate::smart::parse::{self, Answer, Scan, Unread};
 use crate::smart::readings::{Disk, State};
 
-/// Identity, assessment, attributes and logs. With `u`, the JSON has the lines that have no field, such as most errors and
-/// the warning of a wrong checksum.
-const READ: [&str; 10] = ["--json=cu", "-i", "-H", "-A", "-l", "error", "-l", "selftest", "-l", "ssd"];
-/// Ends before any command that would wake the disk: if it is in standby, and also if it does not tell.
+/// Identity, assessment, attributes and logs. With `u`, the JSON has the lines that have no field,
+/// such as most errors and the warning of a wrong checksum.
+const READ: [&str; 10] = [
+    "--json=cu",
+    "-i",
+    "-H",
+    "-A",
+    "-l",
+    "error",
+    "-l",
+    "selftest",
+    "-l",
+    "ssd",
+];
+/// Ends before any command that would wake the disk: if it is in standby, and also if it does not
+/// tell.
 const UNLESS_ASLEEP: [&str; 2] = ["-n", "standby,3,5"];
 /// The first version that knows the second number, and the standby of SAS disks.
 const KNOWS_STANDBY: [u32; 2] = [7, 3];
-/// A question can restart the time after which a disk goes to sleep. So a hard disk that is not used is left alone for longer than
-/// the longest such time that ATA can set, 5.5 hours.
+/// A question can restart the time after which a disk goes to sleep. So a hard disk that is not
+/// used is left alone for longer than the longest such time that ATA can set, 5.5 hours.
 const REST: u64 = 6 * 3600;
 /// From this temperature on it is asked all the same, so that the end of the heat is seen.
 const WARM: i16 = 50;
 /// How often a device without SMART is tried again, and a disk in `wake` is woken.
 const DAY: u64 = 86_400;
-/// For so many seconds a disk that does not report whether it is asleep is watched for a read or a write.
+/// For so many seconds a disk that does not report whether it is asleep is watched for a read or a
+/// write.
 const WATCH: u32 = 12;
 
 /// What all disks of a run share.
@@ -44,9 +57,14 @@ pub(super) enum Outcome {
     Asked(Box<Answer>, String, Option<String>),
 }
 
-/// Whether the configuration means this disk by `key`. `known` is what an earlier run has stored about it.
+/// Whether the configuration means this disk by `key`. `known` is what an earlier run has stored
+/// about it.
 pub(super) fn is_named(key: &DiskKey, device: &Device, known: Option<&Disk>) -> bool {
-    let names = [device.identity.serial.as_ref(), device.identity.slot.as_ref(), device.kind.as_ref()];
+    let names = [
+        device.identity.serial.as_ref(),
+        device.identity.slot.as_ref(),
+        device.kind.as_ref(),
+    ];
     names
         .into_iter()
         .chain([known.map(|disk| &disk.serial)])
@@ -57,11 +75,26 @@ pub(super) fn is_named(key: &DiskKey, device: &Device, known: Option<&Disk>) -> 
 impl Run<'_> {
     /// Reads a disk if that is possible now.
     pub(super) fn ask(&self, device: &Device, known: Option<&Disk>) -> Outcome {
-        let named = self.config.types.iter().find(|(key, _)| is_named(key, device, known));
-        let kind = named.map(|(_, kind)| kind.0.as_str()).or(device.kind.as_deref());
-        let is_due = known.and_then(|disk| disk.read).is_none_or(|read| self.now.abs_diff(read) >= DAY);
-        let may_wake = is_due && self.config.wake.iter().any(|key| is_named(key, device, known));
-        let medium = known.and_then(|disk| disk.medium).or(device.identity.medium);
+        let named = self
+            .config
+            .types
+            .iter()
+            .find(|(key, _)| is_named(key, device, known));
+        let kind = named
+            .map(|(_, kind)| kind.0.as_str())
+            .or(device.kind.as_deref());
+        let is_due = known
+            .and_then(|disk| disk.read)
+            .is_none_or(|read| self.now.abs_diff(read) >= DAY);
+        let may_wake = is_due
+            && self
+                .config
+                .wake
+                .iter()
+                .any(|key| is_named(key, device, known));
+        let medium = known
+            .and_then(|disk| disk.medium)
+            .or(device.identity.medium);
         let may_sleep = !may_wake && medium.is_none_or(|medium| medium == Medium::Hdd);
         if device.is_suspended && !may_wake {
             return Outcome::Left(State::Asleep, "the kernel has suspended it".to_owned());
@@ -72,8 +105,11 @@ impl Run<'_> {
             return left;
         }
         match self.read(device, kind, may_sleep) {
-            // Nearly all bridges speak SAT, and udev has sent the same kind of command to this one when it was connected.
-            Outcome::Asked(answer, ..) if answer.reading == Err(Unread::UnknownBridge) && !device.is_removable => {
+            // Nearly all bridges speak SAT, and udev has sent the same kind of command to this one
+            // when it was connected.
+            Outcome::Asked(answer, ..)
+                if answer.reading == Err(Unread::UnknownBridge) && !device.is_removable =>
+            {
                 self.read(device, Some("sat"), may_sleep)
             }
             outcome => outcome,
@@ -87,9 +123,14 @@ impl Run<'_> {
             return (age < DAY).then(|| Outcome::Left(State::Unsupported, known.why.clone()));
         }
         let is_unused = traffic.is_some() && *traffic == device.traffic(self.root);
-        let is_cool = known.reading().ok()??.temperature.is_none_or(|celsius| celsius < WARM);
+        let is_cool = known
+            .reading()
+            .ok()??
+            .temperature
+            .is_none_or(|celsius| celsius < WARM);
         let why = "it was not used since then, and is left alone so that it can sleep";
-        (may_sleep && is_unused && is_cool && age < REST).then(|| Outcome::Left(State::Idle, why.to_owned()))
+        (may_sleep && is_unused && is_cool && age < REST)
+            .then(|| Outcome::Left(State::Idle, why.to_owned()))
     }
 
     fn read(&self, device: &Device, kind: Option<&str>, may_sleep: bool) -> Outcome {
@@ -110,7 +151,9 @@ impl Run<'_> {
 
     /// Whether the disk reads or writes within the next seconds.
     fn is_in_use(&self, device: &Device) -> bool {
-        let Some(before) = device.traffic(self.root) else { return false };
+        let Some(before) = device.traffic(self.root) else {
+            return false;
+        };
         (0..WATCH).any(|_| {
             self.tools.pause();
             device.traffic(self.root).is_some_and(|now| now != before)
@@ -119,7 +162,13 @@ impl Run<'_> {
 
     fn smartctl(&self, device: &Device, kind: Option<&str>, options: &[&str]) -> Outcome {
         let typed = kind.into_iter().flat_map(|kind| ["-d", kind]);
-        let arguments: Vec<&str> = READ.iter().chain(options).copied().chain(typed).chain([&*device.path]).collect();
+        let arguments: Vec<&str> = READ
+            .iter()
+            .chain(options)
+            .copied()
+            .chain(typed)
+            .chain([&*device.path])
+            .collect();
         let (answer, output) = match self.tools.smartctl(&arguments) {
             Ok(output) => (parse::answer(&output), output),
             Err(why) => (Unread::Failed(why).into(), String::new()),

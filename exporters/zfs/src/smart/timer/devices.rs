@@ -5,7 +5,8 @@ use gjallarhorn_host::root::Root;
 use crate::disks::{Host, Identity, Medium};
 use crate::smart::parse::Scan;
 
-/// `megaraid_sas` puts physical disks on the first two channels, so many on each, and virtual disks on the others.
+/// `megaraid_sas` puts physical disks on the first two channels, so many on each, and virtual disks
+/// on the others.
 const DISKS_PER_CHANNEL: u32 = 128;
 const PHYSICAL_CHANNELS: u32 = 2;
 
@@ -42,22 +43,37 @@ struct RaidPlace {
 pub(super) fn all(root: &Root, scan: &Scan, boot: &str) -> Vec<Device> {
     let host = Host::read(root);
     let drives = || host.drives().filter(|drive| drive.device.starts_with("sd"));
-    let places: Vec<RaidPlace> = drives().filter_map(|drive| raid_place(root, &drive.device)).collect();
-    let is_virtual = |name: &str| places.iter().any(|place| place.block == name && place.disk.is_none());
+    let places: Vec<RaidPlace> = drives()
+        .filter_map(|drive| raid_place(root, &drive.device))
+        .collect();
+    let is_virtual = |name: &str| {
+        places
+            .iter()
+            .any(|place| place.block == name && place.disk.is_none())
+    };
     let disks = drives().filter(|drive| !is_virtual(&drive.device));
     let disks = disks.map(|drive| block_device(root, &drive.device, &drive.identity, boot));
     let controllers = root.list("sys/class/nvme").unwrap_or_default();
-    let nvme = controllers.iter().filter_map(|name| nvme(root, name, &host));
-    let raid = scan.megaraid.iter().filter_map(|(host, disk)| behind_raid(*host, *disk, &places));
+    let nvme = controllers
+        .iter()
+        .filter_map(|name| nvme(root, name, &host));
+    let raid = scan
+        .megaraid
+        .iter()
+        .filter_map(|(host, disk)| behind_raid(*host, *disk, &places));
     disks.chain(nvme).chain(raid).collect()
 }
 
 fn text(root: &Root, path: &str) -> Option<String> {
-    root.text(path, 4096).ok().map(|text| text.trim().to_owned()).filter(|text| !text.is_empty())
+    root.text(path, 4096)
+        .ok()
+        .map(|text| text.trim().to_owned())
+        .filter(|text| !text.is_empty())
 }
 
 fn block_device(root: &Root, name: &str, identity: &Identity, boot: &str) -> Device {
-    let file = |file: &str| text(root, &format!("sys/class/block/{name}/{file}")).unwrap_or_default();
+    let file =
+        |file: &str| text(root, &format!("sys/class/block/{name}/{file}")).unwrap_or_default();
     let key = match (&identity.serial, &identity.slot) {
         (Some(serial), Some(slot)) => format!("{serial} {slot}"),
         (Some(serial), None) => serial.clone(),
@@ -82,48 +98,81 @@ fn nvme(root: &Root, name: &str, host: &Host) -> Option<Device> {
         return None;
     }
     let serial = file("serial");
-    let drive = host.drives().find(|drive| serial.is_some() && drive.identity.serial == serial);
-    let known = drive.map(|drive| drive.identity.clone()).unwrap_or_default();
+    let drive = host
+        .drives()
+        .find(|drive| serial.is_some() && drive.identity.serial == serial);
+    let known = drive
+        .map(|drive| drive.identity.clone())
+        .unwrap_or_default();
     Some(Device {
         name: name.to_owned(),
-        key: format!("{} {}", serial.as_deref().unwrap_or(name), file("address").unwrap_or_default()),
+        key: format!(
+            "{} {}",
+            serial.as_deref().unwrap_or(name),
+            file("address").unwrap_or_default()
+        ),
         path: format!("/dev/{name}"),
-        identity: Identity { serial, model: file("model"), medium: Some(Medium::Nvme), ..known },
+        identity: Identity {
+            serial,
+            model: file("model"),
+            medium: Some(Medium::Nvme),
+            ..known
+        },
         ..Device::default()
     })
 }
 
 fn raid_place(root: &Root, block: &str) -> Option<RaidPlace> {
-    let folder = root.end_of(&format!("sys/class/block/{block}/device")).ok()?;
-    let mut address = folder.rsplit('/').next()?.split(':').map(|number| number.parse::<u16>().ok().map(u32::from));
+    let folder = root
+        .end_of(&format!("sys/class/block/{block}/device"))
+        .ok()?;
+    let mut address = folder
+        .rsplit('/')
+        .next()?
+        .split(':')
+        .map(|number| number.parse::<u16>().ok().map(u32::from));
     let (host, channel, target) = (address.next()??, address.next()??, address.next()??);
     let disk = (channel < PHYSICAL_CHANNELS).then_some(channel * DISKS_PER_CHANNEL + target);
     let driver = text(root, &format!("sys/class/scsi_host/host{host}/proc_name"))?;
-    (driver == "megaraid_sas").then(|| RaidPlace { block: block.to_owned(), host, disk })
-}
-
-/// A disk behind a controller; `None` if it is passed through. As a block device it can tell whether it is asleep.
-fn behind_raid(host: u32, disk: u32, places: &[RaidPlace]) -> Option<Device> {
-    let places = || places.iter().filter(|place| place.host == host);
-    places().all(|place| place.disk != Some(disk)).then(|| Device {
-        name: format!("megaraid,{disk}"),
-        key: format!("megaraid,{disk} {host}"),
-        path: format!("/dev/bus/{host}"),
-        kind: Some(format!("megaraid,{disk}")),
-        blocks: places().filter(|place| place.disk.is_none()).map(|place| place.block.clone()).collect(),
-        ..Device::default()
+    (driver == "megaraid_sas").then(|| RaidPlace {
+        block: block.to_owned(),
+        host,
+        disk,
     })
 }
 
+/// A disk behind a controller; `None` if it is passed through. As a block device it can tell
+/// whether it is asleep.
+fn behind_raid(host: u32, disk: u32, places: &[RaidPlace]) -> Option<Device> {
+    let places = || places.iter().filter(|place| place.host == host);
+    places()
+        .all(|place| place.disk != Some(disk))
+        .then(|| Device {
+            name: format!("megaraid,{disk}"),
+            key: format!("megaraid,{disk} {host}"),
+            path: format!("/dev/bus/{host}"),
+            kind: Some(format!("megaraid,{disk}")),
+            blocks: places()
+                .filter(|place| place.disk.is_none())
+                .map(|place| place.block.clone())
+                .collect(),
+            ..Device::default()
+        })
+}
+
 impl Device {
-    /// The kernel's counts of the sectors that were read and written; `None` if they are unknown. They do not count the commands
-    /// of smartctl.
+    /// The kernel's counts of the sectors that were read and written; `None` if they are unknown.
+    /// They do not count the commands of smartctl.
     pub(super) fn traffic(&self, root: &Root) -> Option<String> {
         let of = |block: &String| {
             let stat = text(root, &format!("sys/class/block/{block}/stat"))?;
             let fields: Vec<&str> = stat.split_whitespace().collect();
             Some(format!("{} {} ", fields.get(2)?, fields.get(6)?))
         };
-        self.blocks.iter().map(of).collect::<Option<String>>().filter(|counts| !counts.is_empty())
+        self.blocks
+            .iter()
+            .map(of)
+            .collect::<Option<String>>()
+            .filter(|counts| !counts.is_empty())
     }
 }

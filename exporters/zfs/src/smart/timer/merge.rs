@@ -12,12 +12,17 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
         Outcome::Asked(answer, ..) => answer.serial.as_deref(),
         Outcome::Left(..) => None,
     };
-    let mut disk = known(device, serial, earlier).cloned().unwrap_or_else(|| Disk {
-        serial: serial.or(device.identity.serial.as_deref()).unwrap_or(&device.name).to_owned(),
-        model: device.identity.model.clone().unwrap_or_default(),
-        first_seen: run.now,
-        ..Disk::default()
-    });
+    let mut disk = known(device, serial, earlier)
+        .cloned()
+        .unwrap_or_else(|| Disk {
+            serial: serial
+                .or(device.identity.serial.as_deref())
+                .unwrap_or(&device.name)
+                .to_owned(),
+            model: device.identity.model.clone().unwrap_or_default(),
+            first_seen: run.now,
+            ..Disk::default()
+        });
     (disk.key, disk.device, disk.last_seen) = (device.key.clone(), device.name.clone(), run.now);
     match outcome {
         // A disk that could not be read is not well because it was not asked.
@@ -33,26 +38,49 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
         }
     }
     disk.medium = disk.medium.or(device.identity.medium);
-    let kind = disk.kind.as_ref().or(device.kind.as_ref()).map(|kind| format!("-d {kind} "));
+    let kind = disk
+        .kind
+        .as_ref()
+        .or(device.kind.as_ref())
+        .map(|kind| format!("-d {kind} "));
     disk.arguments = kind.unwrap_or_default() + &device.path;
     disk
 }
 
-/// The earlier entry of a disk. One that tells its `serial` number may have moved, or be another disk in the same dock or slot.
+/// The earlier entry of a disk. One that tells its `serial` number may have moved, or be another
+/// disk in the same dock or slot.
 fn known<'a>(device: &Device, serial: Option<&str>, earlier: &'a [Disk]) -> Option<&'a Disk> {
-    let is_it = |disk: &&Disk| serial.is_none_or(|serial| disk.serial.split(" (").next() == Some(serial));
-    let in_place = earlier.iter().filter(is_it).find(|disk| disk.key == device.key);
-    in_place.or_else(|| earlier.iter().find(|disk| Some(disk.serial.as_str()) == serial))
+    let is_it =
+        |disk: &&Disk| serial.is_none_or(|serial| disk.serial.split(" (").next() == Some(serial));
+    let in_place = earlier
+        .iter()
+        .filter(is_it)
+        .find(|disk| disk.key == device.key);
+    in_place.or_else(|| {
+        earlier
+            .iter()
+            .find(|disk| Some(disk.serial.as_str()) == serial)
+    })
 }
 
 /// `is_guess`: the type was not found by smartctl, so it may be wrong.
 fn take(disk: &mut Disk, answer: Answer, output: String, is_guess: bool, now: u64) {
-    let Answer { serial, model, medium, is_scsi, reading } = answer;
+    let Answer {
+        serial,
+        model,
+        medium,
+        is_scsi,
+        reading,
+    } = answer;
     disk.model = model.unwrap_or_else(|| disk.model.clone());
     disk.medium = medium.or(disk.medium);
     disk.is_scsi |= is_scsi;
     disk.is_malformed = matches!(reading, Err(Unread::Malformed(_)));
-    disk.why = reading.as_ref().err().map(Unread::to_string).unwrap_or_default();
+    disk.why = reading
+        .as_ref()
+        .err()
+        .map(Unread::to_string)
+        .unwrap_or_default();
     let is_new = disk.read.is_none();
     let advice = "; if it is a disk, name its bridge under `smart: types:`";
     match reading {
@@ -69,15 +97,27 @@ fn take(disk: &mut Disk, answer: Answer, output: String, is_guess: bool, now: u6
     }
 }
 
-/// The disks, each once, with a serial number and a name that no other has. `devices` has the ignored ones too.
+/// The disks, each once, with a serial number and a name that no other has. `devices` has the
+/// ignored ones too.
 pub(super) fn named(found: Vec<(&Device, Disk)>, devices: &[Device], bays: &Bays) -> Vec<Disk> {
     let found = each_once(found);
     let identity = |(device, disk): &(&Device, Disk)| {
-        let serial = disk.serial.split(" (").next().filter(|serial| *serial != disk.device);
-        Identity { serial: serial.map(str::to_owned), ..device.identity.clone() }
+        let serial = disk
+            .serial
+            .split(" (")
+            .next()
+            .filter(|serial| *serial != disk.device);
+        Identity {
+            serial: serial.map(str::to_owned),
+            ..device.identity.clone()
+        }
     };
     let identities: Vec<Identity> = found.iter().map(identity).collect();
-    let names = Names::new(identities.iter(), devices.iter().map(|device| &device.identity), bays);
+    let names = Names::new(
+        identities.iter(),
+        devices.iter().map(|device| &device.identity),
+        bays,
+    );
     let name = |((_, disk), identity): ((&Device, Disk), &Identity)| Disk {
         name: names.name(identity).unwrap_or_else(|| disk.device.clone()),
         ..disk
@@ -85,8 +125,8 @@ pub(super) fn named(found: Vec<(&Device, Disk)>, devices: &[Device], bays: &Bays
     found.into_iter().zip(&identities).map(name).collect()
 }
 
-/// A SAS disk can have two paths, and a controller can show a disk twice. Other disks that have the same serial number are cheap
-/// copies, and their device is added to it.
+/// A SAS disk can have two paths, and a controller can show a disk twice. Other disks that have the
+/// same serial number are cheap copies, and their device is added to it.
 fn each_once(mut found: Vec<(&Device, Disk)>) -> Vec<(&Device, Disk)> {
     found.sort_by_key(|(_, disk)| disk.state);
     let mut kept: Vec<(&Device, Disk)> = Vec::new();

@@ -1,4 +1,5 @@
-//! One run of the timer: finds the disks, runs smartctl for those that are awake, and writes the file. Needs the rights of root.
+//! One run of the timer: finds the disks, runs smartctl for those that are awake, and writes the
+//! file. Needs the rights of root.
 
 mod ask;
 mod devices;
@@ -23,7 +24,8 @@ use ask::{Outcome, Run, is_named};
 use devices::Device;
 pub(super) use smartctl::Tools;
 
-/// So many disks are asked at the same time, so that some that hang do not use up the time of the run.
+/// So many disks are asked at the same time, so that some that hang do not use up the time of the
+/// run.
 const AT_ONCE: usize = 16;
 /// The most disks.
 const DISKS_LIMIT: usize = 128;
@@ -36,16 +38,24 @@ const GONE_LIMIT: usize = 32;
 pub fn has_disks(root: &Path) -> bool {
     let root = Root::new(root);
     let blocks = root.list("sys/class/block").unwrap_or_default();
-    blocks.iter().any(|name| name.starts_with("sd") || name.starts_with("nvme"))
+    blocks
+        .iter()
+        .any(|name| name.starts_with("sd") || name.starts_with("nvme"))
 }
 
 /// Reads the disks of the host below `root` and writes the file. Returns a line about it. Blocks.
 ///
 /// # Errors
-/// The file cannot be read or written, or smartctl cannot be run, which the file then says too. A disk that cannot be read is no
-/// error here.
+/// The file cannot be read or written, or smartctl cannot be run, which the file then says too. A
+/// disk that cannot be read is no error here.
 pub fn run(config: &Config, bays: &Bays, root: &Path) -> Result<String, Failure> {
-    run_with(config, bays, root, &smartctl::Installed, Timestamp::now().unix.as_secs())
+    run_with(
+        config,
+        bays,
+        root,
+        &smartctl::Installed,
+        Timestamp::now().unix.as_secs(),
+    )
 }
 
 pub(super) fn run_with(
@@ -57,14 +67,36 @@ pub(super) fn run_with(
 ) -> Result<String, Failure> {
     let (path, root) = (root.join(FILE), Root::new(root));
     let mut earlier = earlier(&root, &path)?;
-    let mut readings = Readings { version: VERSION, written: now, boot: readings::boot(&root), ..Readings::default() };
-    let read = scan(tools)
-        .and_then(|scan| read_all(&Run { config, root: &root, tools, scan, now }, bays, &earlier, &mut readings));
+    let mut readings = Readings {
+        version: VERSION,
+        written: now,
+        boot: readings::boot(&root),
+        ..Readings::default()
+    };
+    let read = scan(tools).and_then(|scan| {
+        read_all(
+            &Run {
+                config,
+                root: &root,
+                tools,
+                scan,
+                now,
+            },
+            bays,
+            &earlier,
+            &mut readings,
+        )
+    });
     readings.error = read.err();
     earlier.retain(|disk| {
-        now.abs_diff(disk.last_seen) < MEMORY && readings.disks.iter().all(|new| new.serial != disk.serial)
+        now.abs_diff(disk.last_seen) < MEMORY
+            && readings.disks.iter().all(|new| new.serial != disk.serial)
     });
-    earlier.truncate(if readings.error.is_some() { DISKS_LIMIT } else { GONE_LIMIT });
+    earlier.truncate(if readings.error.is_some() {
+        DISKS_LIMIT
+    } else {
+        GONE_LIMIT
+    });
     readings.gone = earlier;
     store(&path, &readings).map_err(|error| Failure::io("write", &path, error))?;
     match readings.error {
@@ -73,15 +105,23 @@ pub(super) fn run_with(
     }
 }
 
-/// The disks of the earlier runs, the newest first. A file that is not valid is kept under another name.
+/// The disks of the earlier runs, the newest first. A file that is not valid is kept under another
+/// name.
 fn earlier(root: &Root, path: &Path) -> Result<Vec<Disk>, Failure> {
     match Readings::load(root) {
         Ok(readings) => Ok([readings.disks, readings.gone].concat()),
         Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
-        Err(failure) if [FailureKind::Malformed, FailureKind::Oversized].contains(&failure.kind) => {
-            tracing::error!(error = chain(&failure), "starting without the earlier readings");
+        Err(failure)
+            if [FailureKind::Malformed, FailureKind::Oversized].contains(&failure.kind) =>
+        {
+            tracing::error!(
+                error = chain(&failure),
+                "starting without the earlier readings"
+            );
             let renamed = fs::rename(path, path.with_extension("json.unreadable"));
-            renamed.map(|()| Vec::new()).map_err(|error| Failure::io("set aside", path, error))
+            renamed
+                .map(|()| Vec::new())
+                .map_err(|error| Failure::io("set aside", path, error))
         }
         Err(failure) => Err(failure),
     }
@@ -89,15 +129,33 @@ fn earlier(root: &Root, path: &Path) -> Result<Vec<Disk>, Failure> {
 
 fn scan(tools: &dyn Tools) -> Result<Scan, String> {
     let output = tools.smartctl(&["--json=c", "--scan"])?;
-    parse::scan(&output)
-        .map_err(|unread| format!("`smartctl --scan --json` needs smartmontools 7.0 or newer: {unread}"))
+    parse::scan(&output).map_err(|unread| {
+        format!("`smartctl --scan --json` needs smartmontools 7.0 or newer: {unread}")
+    })
 }
 
-fn read_all(run: &Run<'_>, bays: &Bays, earlier: &[Disk], readings: &mut Readings) -> Result<(), String> {
-    let devices = devices::all(run.root, &run.scan, readings.boot.as_deref().unwrap_or_default());
+fn read_all(
+    run: &Run<'_>,
+    bays: &Bays,
+    earlier: &[Disk],
+    readings: &mut Readings,
+) -> Result<(), String> {
+    let devices = devices::all(
+        run.root,
+        &run.scan,
+        readings.boot.as_deref().unwrap_or_default(),
+    );
     let known = |device: &Device| earlier.iter().find(|disk| disk.key == device.key);
-    let is_ignored = |device: &Device, disk| run.config.ignore.iter().any(|key| is_named(key, device, disk));
-    let watched: Vec<&Device> = devices.iter().filter(|device| !is_ignored(device, known(device))).collect();
+    let is_ignored = |device: &Device, disk| {
+        run.config
+            .ignore
+            .iter()
+            .any(|key| is_named(key, device, disk))
+    };
+    let watched: Vec<&Device> = devices
+        .iter()
+        .filter(|device| !is_ignored(device, known(device)))
+        .collect();
     if watched.len() > DISKS_LIMIT {
         return Err(format!(
             "there are {} disks, and the limit is {DISKS_LIMIT}; list some under `ignore`",
@@ -107,24 +165,42 @@ fn read_all(run: &Run<'_>, bays: &Bays, earlier: &[Disk], readings: &mut Reading
     let mut disks = Vec::new();
     for some in watched.chunks(AT_ONCE) {
         let outcomes: Vec<Outcome> = thread::scope(|scope| {
-            let threads: Vec<_> = some.iter().map(|device| scope.spawn(|| run.ask(device, known(device)))).collect();
+            let threads: Vec<_> = some
+                .iter()
+                .map(|device| scope.spawn(|| run.ask(device, known(device))))
+                .collect();
             let lost = |_| Outcome::Left(State::Failed, "its thread has ended".to_owned());
-            threads.into_iter().map(|thread| thread.join().unwrap_or_else(lost)).collect()
+            threads
+                .into_iter()
+                .map(|thread| thread.join().unwrap_or_else(lost))
+                .collect()
         });
         disks.extend(
-            some.iter().zip(outcomes).map(|(device, outcome)| (*device, merge::disk(run, device, outcome, earlier))),
+            some.iter()
+                .zip(outcomes)
+                .map(|(device, outcome)| (*device, merge::disk(run, device, outcome, earlier))),
         );
     }
     let is_used = |key: &&_| {
-        devices.iter().any(|device| is_named(key, device, known(device)))
-            || disks.iter().any(|(device, disk)| is_named(key, device, Some(disk)))
+        devices
+            .iter()
+            .any(|device| is_named(key, device, known(device)))
+            || disks
+                .iter()
+                .any(|(device, disk)| is_named(key, device, Some(disk)))
     };
-    readings.unused_keys = run.config.keys().filter(|key| !is_used(key)).map(|key| key.0.clone()).collect();
+    readings.unused_keys = run
+        .config
+        .keys()
+        .filter(|key| !is_used(key))
+        .map(|key| key.0.clone())
+        .collect();
     readings.disks = merge::named(disks, &devices, bays);
     Ok(())
 }
 
-/// Replaces the file in one step. Everybody may read it, as they may read the serial numbers in sysfs.
+/// Replaces the file in one step. Everybody may read it, as they may read the serial numbers in
+/// sysfs.
 fn store(path: &Path, readings: &Readings) -> io::Result<()> {
     fs::create_dir_all(path.parent().unwrap_or(path))?;
     whole_file::replace(path, serde_json::to_vec(readings)?, Access::Public)
@@ -132,9 +208,18 @@ fn store(path: &Path, readings: &Readings) -> io::Result<()> {
 
 /// Such as `Disks: 3 read, 1 asleep`.
 fn summary(disks: &[Disk]) -> String {
-    let counts =
-        State::ALL.iter().map(|state| (disks.iter().filter(|disk| disk.state == *state).count(), state.word()));
-    let counts: Vec<String> =
-        counts.filter(|(count, _)| *count > 0).map(|(count, word)| format!("{count} {word}")).collect();
-    format!("Disks: {}", gjallarhorn_service::text::listed(counts.iter().map(String::as_str)))
+    let counts = State::ALL.iter().map(|state| {
+        (
+            disks.iter().filter(|disk| disk.state == *state).count(),
+            state.word(),
+        )
+    });
+    let counts: Vec<String> = counts
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, word)| format!("{count} {word}"))
+        .collect();
+    format!(
+        "Disks: {}",
+        gjallarhorn_service::text::listed(counts.iter().map(String::as_str))
+    )
 }

@@ -29,7 +29,10 @@ impl Tools for Installed {
         run(Command::new("smartctl").args(arguments), DEADLINE)
     }
 
-    #[expect(clippy::disallowed_methods, reason = "the kernel does not announce the reads and writes of a disk")]
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "the kernel does not announce the reads and writes of a disk"
+    )]
     fn pause(&self) {
         thread::sleep(PAUSE);
     }
@@ -54,10 +57,15 @@ fn run(command: &mut Command, deadline: Duration) -> Result<String, String> {
     // A process that waits for a dead disk ends only when the kernel lets it go.
     thread::spawn(move || child.wait());
     match output {
-        Ok(Ok(bytes)) if bytes.len() as u64 > LIMIT => Err(format!("smartctl wrote more than {LIMIT} bytes")),
+        Ok(Ok(bytes)) if bytes.len() as u64 > LIMIT => {
+            Err(format!("smartctl wrote more than {LIMIT} bytes"))
+        }
         Ok(Ok(bytes)) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
         Ok(Err(error)) => Err(format!("cannot read the output of smartctl: {error}")),
-        Err(_) => Err(format!("smartctl gave no answer within {} s", deadline.as_secs())),
+        Err(_) => Err(format!(
+            "smartctl gave no answer within {} s",
+            deadline.as_secs()
+        )),
     }
 }
 
@@ -69,8 +77,18 @@ mod tests {
     fn a_program_that_is_missing_or_hangs_or_writes_without_end_gives_an_error() {
         let shell = |script: &str, deadline| run(Command::new("sh").args(["-c", script]), deadline);
         assert_eq!(shell("echo {}; exit 8", DEADLINE).unwrap(), "{}\n");
-        assert_eq!(shell("exec sleep 600", Duration::ZERO).unwrap_err(), "smartctl gave no answer within 0 s");
-        assert_eq!(shell("exec yes 2>/dev/null", DEADLINE).unwrap_err(), "smartctl wrote more than 65536 bytes");
-        assert!(run(&mut Command::new("/no/smartctl"), DEADLINE).unwrap_err().ends_with("apt install smartmontools"));
+        assert_eq!(
+            shell("exec sleep 600", Duration::ZERO).unwrap_err(),
+            "smartctl gave no answer within 0 s"
+        );
+        assert_eq!(
+            shell("exec yes 2>/dev/null", DEADLINE).unwrap_err(),
+            "smartctl wrote more than 65536 bytes"
+        );
+        assert!(
+            run(&mut Command::new("/no/smartctl"), DEADLINE)
+                .unwrap_err()
+                .ends_with("apt install smartmontools")
+        );
     }
 }

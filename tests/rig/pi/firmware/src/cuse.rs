@@ -1,4 +1,5 @@
-//! The protocol between the kernel and a character device in user space (CUSE), as far as one ioctl needs it.
+//! The protocol between the kernel and a character device in user space (CUSE), as far as one ioctl
+//! needs it.
 //!
 //! The format is documented in `linux/fuse.h` (protocol 7.31).
 
@@ -36,7 +37,8 @@ pub(crate) enum Call {
     Open,
     /// Flush or release.
     Close,
-    /// The caller got a signal. It has no reply, and the interrupted call continues, as with the real mailbox.
+    /// The caller got a signal. It has no reply, and the interrupted call continues, as with the
+    /// real mailbox.
     Interrupt,
     Ioctl(Ioctl),
     Other,
@@ -53,11 +55,19 @@ pub(crate) struct Ioctl {
 
 /// A word in the byte order of this machine.
 pub(crate) fn word(bytes: &[u8], at: usize) -> Option<u32> {
-    bytes.get(at..at + 4)?.try_into().ok().map(u32::from_ne_bytes)
+    bytes
+        .get(at..at + 4)?
+        .try_into()
+        .ok()
+        .map(u32::from_ne_bytes)
 }
 
 fn long(bytes: &[u8], at: usize) -> Option<u64> {
-    bytes.get(at..at + 8)?.try_into().ok().map(u64::from_ne_bytes)
+    bytes
+        .get(at..at + 8)?
+        .try_into()
+        .ok()
+        .map(u64::from_ne_bytes)
 }
 
 impl Request {
@@ -81,7 +91,11 @@ impl Ioctl {
     fn parse(body: &[u8]) -> Option<Self> {
         let size = word(body, 24)? as usize;
         let input = body.get(32..32 + size)?.to_vec();
-        Some(Self { command: word(body, 12)?, argument: long(body, 16)?, input })
+        Some(Self {
+            command: word(body, 12)?,
+            argument: long(body, 16)?,
+            input,
+        })
     }
 }
 
@@ -127,7 +141,8 @@ pub(crate) fn unknown(id: u64) -> Vec<u8> {
     failed(id, ENOSYS)
 }
 
-/// Requests another call with `read` bytes of the caller's memory, after which `write` bytes will be written back.
+/// Requests another call with `read` bytes of the caller's memory, after which `write` bytes will
+/// be written back.
 pub(crate) fn retry(id: u64, argument: u64, read: u32, write: u32) -> Vec<u8> {
     let parts = u32::from(write > 0);
     let mut body = words(&[0, RETRY, 1, parts]);
@@ -168,9 +183,19 @@ mod tests {
 
     #[test]
     fn an_ioctl_is_parsed_with_its_memory() {
-        let expected = Ioctl { command: 0xc008_6400, argument: 0x7fff_0000_1234, input: vec![1, 2, 3, 4] };
+        let expected = Ioctl {
+            command: 0xc008_6400,
+            argument: 0x7fff_0000_1234,
+            input: vec![1, 2, 3, 4],
+        };
         let read = Request::parse(&ioctl(&[1, 2, 3, 4])).unwrap();
-        assert_eq!(read, Request { id: 77, call: Call::Ioctl(expected) });
+        assert_eq!(
+            read,
+            Request {
+                id: 77,
+                call: Call::Ioctl(expected)
+            }
+        );
     }
 
     #[test]
@@ -183,11 +208,23 @@ mod tests {
     fn a_retry_has_both_lengths() {
         let out = retry(77, 0x10, 28, 28);
         assert_eq!(
-            (word(&out, 0), word(&out, 20), word(&out, 24), word(&out, 28)),
+            (
+                word(&out, 0),
+                word(&out, 20),
+                word(&out, 24),
+                word(&out, 28)
+            ),
             (Some(64), Some(RETRY), Some(1), Some(1))
         );
-        assert_eq!((long(&out, 32), long(&out, 40), long(&out, 56)), (Some(0x10), Some(28), Some(28)));
-        assert_eq!(word(&retry(77, 0x10, 4, 0), 28), Some(0), "nothing is written while the size is unknown");
+        assert_eq!(
+            (long(&out, 32), long(&out, 40), long(&out, 56)),
+            (Some(0x10), Some(28), Some(28))
+        );
+        assert_eq!(
+            word(&retry(77, 0x10, 4, 0), 28),
+            Some(0),
+            "nothing is written while the size is unknown"
+        );
     }
 
     #[test]

@@ -11,7 +11,8 @@ use crate::state::State;
 
 /// `_IOWR('d', 0, char *)` of a 64-bit program, and of a 32-bit one.
 const PROPERTY: [u32; 2] = [0xc008_6400, 0xc004_6400];
-/// Valid sizes of a message: at least a header and the final zero, at most much more than the longest answer.
+/// Valid sizes of a message: at least a header and the final zero, at most much more than the
+/// longest answer.
 const SIZES: std::ops::RangeInclusive<u32> = 12..=8192;
 
 /// The kind of a device.
@@ -50,14 +51,19 @@ pub(crate) struct PendingCall {
 impl Device {
     pub(crate) fn open(kind: Kind) -> io::Result<Self> {
         let kernel = File::options().read(true).write(true).open("/dev/cuse")?;
-        Ok(Self { kind, kernel: Arc::new(kernel) })
+        Ok(Self {
+            kind,
+            kernel: Arc::new(kernel),
+        })
     }
 
     /// Handles calls until the device or the mailbox is closed.
     pub(crate) fn forward_calls(&self, mailbox: &SyncSender<PendingCall>) {
         let mut buffer = vec![0; cuse::MAX_REQUEST];
         while let Ok(length) = self.kernel.as_ref().read(&mut buffer) {
-            let Some(request) = buffer.get(..length).and_then(Request::parse) else { continue };
+            let Some(request) = buffer.get(..length).and_then(Request::parse) else {
+                continue;
+            };
             if self.handle(request, mailbox).is_err() {
                 return;
             }
@@ -80,21 +86,33 @@ impl Device {
         self.kernel.as_ref().write_all(&reply)
     }
 
-    fn queue(&self, id: u64, message: Vec<u8>, mailbox: &SyncSender<PendingCall>) -> io::Result<()> {
-        let asked = PendingCall { id, kind: self.kind, kernel: Arc::clone(&self.kernel), message };
+    fn queue(
+        &self,
+        id: u64,
+        message: Vec<u8>,
+        mailbox: &SyncSender<PendingCall>,
+    ) -> io::Result<()> {
+        let asked = PendingCall {
+            id,
+            kind: self.kind,
+            kernel: Arc::clone(&self.kernel),
+            message,
+        };
         mailbox.send(asked).map_err(io::Error::other)
     }
 }
 
-/// The reply to an ioctl without the whole message: the kernel first sends the size, then the message. `None` if it is
-/// complete.
+/// The reply to an ioctl without the whole message: the kernel first sends the size, then the
+/// message. `None` if it is complete.
 fn retry_or_error(id: u64, ioctl: &Ioctl) -> Option<Vec<u8>> {
     if !PROPERTY.contains(&ioctl.command) {
         return Some(cuse::failed(id, INVALID));
     }
     match (ioctl.input.len(), cuse::word(&ioctl.input, 0)) {
         (0, _) => Some(cuse::retry(id, ioctl.argument, 4, 0)),
-        (4, Some(size)) if SIZES.contains(&size) => Some(cuse::retry(id, ioctl.argument, size, size)),
+        (4, Some(size)) if SIZES.contains(&size) => {
+            Some(cuse::retry(id, ioctl.argument, size, size))
+        }
         (4, _) => Some(cuse::failed(id, INVALID)),
         _ => None,
     }
@@ -120,19 +138,35 @@ mod tests {
     use super::*;
 
     fn ioctl(command: u32, input: &[u8]) -> Ioctl {
-        Ioctl { command, argument: 0x10, input: input.to_vec() }
+        Ioctl {
+            command,
+            argument: 0x10,
+            input: input.to_vec(),
+        }
     }
 
     #[test]
     fn the_size_is_requested_first_and_then_the_message() {
-        assert_eq!(retry_or_error(1, &ioctl(PROPERTY[0], &[])), Some(cuse::retry(1, 0x10, 4, 0)));
-        assert_eq!(retry_or_error(1, &ioctl(PROPERTY[0], &28u32.to_ne_bytes())), Some(cuse::retry(1, 0x10, 28, 28)));
+        assert_eq!(
+            retry_or_error(1, &ioctl(PROPERTY[0], &[])),
+            Some(cuse::retry(1, 0x10, 4, 0))
+        );
+        assert_eq!(
+            retry_or_error(1, &ioctl(PROPERTY[0], &28u32.to_ne_bytes())),
+            Some(cuse::retry(1, 0x10, 28, 28))
+        );
         assert_eq!(retry_or_error(1, &ioctl(PROPERTY[1], &[0; 28])), None);
     }
 
     #[test]
     fn another_ioctl_and_an_impossible_size_are_invalid() {
-        assert_eq!(retry_or_error(1, &ioctl(0xc008_6401, &[])), Some(cuse::failed(1, INVALID)));
-        assert_eq!(retry_or_error(1, &ioctl(PROPERTY[0], &u32::MAX.to_ne_bytes())), Some(cuse::failed(1, INVALID)));
+        assert_eq!(
+            retry_or_error(1, &ioctl(0xc008_6401, &[])),
+            Some(cuse::failed(1, INVALID))
+        );
+        assert_eq!(
+            retry_or_error(1, &ioctl(PROPERTY[0], &u32::MAX.to_ne_bytes())),
+            Some(cuse::failed(1, INVALID))
+        );
     }
 }

@@ -1,10 +1,12 @@
 //! firmware FOLDER: a fake firmware of a Raspberry Pi behind `/dev/vcio` and `/dev/vcio_gencmd`.
 //!
-//! Both are real character devices, created through CUSE, with the same ioctl as on a board. The answers and faults are files
-//! in FOLDER, which a test can change at any time; [`state`] lists them. Every question is logged in `FOLDER/asked`.
+//! Both are real character devices, created through CUSE, with the same ioctl as on a board. The
+//! answers and faults are files in FOLDER, which a test can change at any time; [`state`] lists
+//! them. Every question is logged in `FOLDER/asked`.
 //!
-//! As in the kernel, there is one mailbox: each device has a thread for its calls, and a single thread answers them all in
-//! order. So a call that hangs delays all others, but a device can still be opened.
+//! As in the kernel, there is one mailbox: each device has a thread for its calls, and a single
+//! thread answers them all in order. So a call that hangs delays all others, but a device can still
+//! be opened.
 //!
 //! - [`device`]: a device and its calls. [`cuse`]: the protocol of the kernel for them.
 //! - [`message`]: the property message. [`state`]: the answers.

@@ -1,7 +1,8 @@
-//! The property message: its size, a status code, tags, and a final zero. All words are 32 bits, little-endian.
+//! The property message: its size, a status code, tags, and a final zero. All words are 32 bits,
+//! little-endian.
 //!
-//! The format is that of the firmware's mailbox property interface. As with the kernel's `vcio`, one refused tag fails the
-//! whole message with EINVAL.
+//! The format is that of the firmware's mailbox property interface. As with the kernel's `vcio`,
+//! one refused tag fails the whole message with EINVAL.
 
 /// Bytes before the first tag: size and code.
 const HEAD: usize = 8;
@@ -36,17 +37,26 @@ pub(crate) fn tags(message: &[u8]) -> Vec<(u32, &[u8])> {
     let mut tags = Vec::new();
     let mut at = HEAD;
     while let Some((number, length)) = tag_at(message, at) {
-        tags.push((number, message.get(at + TAG..at + TAG + length).unwrap_or_default()));
+        tags.push((
+            number,
+            message.get(at + TAG..at + TAG + length).unwrap_or_default(),
+        ));
         at += TAG + length.next_multiple_of(4);
     }
     tags
 }
 
-/// Calls `answer_tag` with the number and value of every tag, which it overwrites. Returns an errno if the message fails.
-pub(crate) fn answer(message: &mut [u8], mut answer_tag: impl FnMut(u32, &mut [u8]) -> Outcome) -> Result<(), i32> {
+/// Calls `answer_tag` with the number and value of every tag, which it overwrites. Returns an errno
+/// if the message fails.
+pub(crate) fn answer(
+    message: &mut [u8],
+    mut answer_tag: impl FnMut(u32, &mut [u8]) -> Outcome,
+) -> Result<(), i32> {
     let mut at = HEAD;
     while let Some((number, length)) = tag_at(message, at) {
-        let value = message.get_mut(at + TAG..at + TAG + length).ok_or(INVALID)?;
+        let value = message
+            .get_mut(at + TAG..at + TAG + length)
+            .ok_or(INVALID)?;
         match answer_tag(number, value) {
             Outcome::Answered(bytes) => put(message, at + 8, ANSWERED | bytes),
             Outcome::Unanswered => {}
@@ -68,7 +78,11 @@ fn tag_at(message: &[u8], at: usize) -> Option<(u32, usize)> {
 
 /// A word of a message.
 pub(crate) fn word(bytes: &[u8], at: usize) -> Option<u32> {
-    bytes.get(at..at + 4)?.try_into().ok().map(u32::from_le_bytes)
+    bytes
+        .get(at..at + 4)?
+        .try_into()
+        .ok()
+        .map(u32::from_le_bytes)
 }
 
 /// Writes a word of a message, unless the offset is beyond its end.
@@ -95,24 +109,38 @@ mod tests {
             Outcome::Answered(4)
         })
         .unwrap();
-        assert_eq!(bytes, message(&[28, SUCCESS, 0x0003_0046, 4, ANSWERED | 4, 0x5_0005, 0]));
+        assert_eq!(
+            bytes,
+            message(&[28, SUCCESS, 0x0003_0046, 4, ANSWERED | 4, 0x5_0005, 0])
+        );
     }
 
     #[test]
     fn one_refused_tag_fails_the_message_and_an_unanswered_one_does_not() {
         let two = message(&[44, 0, 1, 4, 0, 0, 2, 4, 0, 0, 0]);
-        let refused =
-            answer(&mut two.clone(), |number, _| if number == 2 { Outcome::Refused } else { Outcome::Answered(4) });
+        let refused = answer(&mut two.clone(), |number, _| {
+            if number == 2 {
+                Outcome::Refused
+            } else {
+                Outcome::Answered(4)
+            }
+        });
         assert_eq!(refused, Err(INVALID));
         let mut silent = two.clone();
         answer(&mut silent, |_, _| Outcome::Unanswered).unwrap();
-        assert_eq!((word(&silent, 4), word(&silent, 16)), (Some(SUCCESS), Some(0)));
+        assert_eq!(
+            (word(&silent, 4), word(&silent, 16)),
+            (Some(SUCCESS), Some(0))
+        );
         assert_eq!(tags(&two), [(1, [0; 4].as_slice()), (2, [0; 4].as_slice())]);
     }
 
     #[test]
     fn a_tag_longer_than_the_message_is_invalid() {
         let mut bytes = message(&[28, 0, 1, 400, 0, 0, 0]);
-        assert_eq!(answer(&mut bytes, |_, _| Outcome::Answered(4)), Err(INVALID));
+        assert_eq!(
+            answer(&mut bytes, |_, _| Outcome::Answered(4)),
+            Err(INVALID)
+        );
     }
 }

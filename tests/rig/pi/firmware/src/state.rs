@@ -13,9 +13,13 @@
 //! | `quiet`                 | if it exists, an unknown tag is not answered; on a board the whole message fails      |
 //! | `asked`                 | the log: a line for each tag with device, tag, result, and arguments or command       |
 //!
-//! That there are two sets of since-boot bits is concluded from logs of real boards, but was not tested on one.
+//! That there are two sets of since-boot bits is concluded from logs of real boards, but was not
+//! tested on one.
 
-#![expect(clippy::disallowed_methods, reason = "a test changes these files, and a fault can hang forever")]
+#![expect(
+    clippy::disallowed_methods,
+    reason = "a test changes these files, and a fault can hang forever"
+)]
 
 use std::fs;
 use std::io::Write;
@@ -51,14 +55,20 @@ impl State {
     /// Answers a message in place; an errno if the call fails.
     pub(crate) fn answer(&self, kind: Kind, bytes: &mut [u8]) -> Result<(), i32> {
         if kind == Kind::Text
-            && let Some((number, value)) = message::tags(bytes).into_iter().find(|(number, _)| *number != TEXT)
+            && let Some((number, value)) = message::tags(bytes)
+                .into_iter()
+                .find(|(number, _)| *number != TEXT)
         {
             self.log(kind, number, &arguments(value), "forbidden");
             return Err(FORBIDDEN);
         }
         self.apply_fault(kind)?;
         message::answer(bytes, |number, value| {
-            let question = if number == TEXT { command(value) } else { arguments(value) };
+            let question = if number == TEXT {
+                command(value)
+            } else {
+                arguments(value)
+            };
             let outcome = self.answer_tag(number, value);
             self.log(kind, number, &question, name(outcome));
             outcome
@@ -114,7 +124,8 @@ impl State {
         u32::try_from(at + 4).ok()
     }
 
-    /// Answers the tag of the throttle bits. Its value is a mask of since-boot bits, which are cleared after the answer.
+    /// Answers the tag of the throttle bits. Its value is a mask of since-boot bits, which are
+    /// cleared after the answer.
     fn answer_throttled(&self, value: &mut [u8]) -> Option<u32> {
         let mask = word(value, 0)? << 16;
         let since_boot = self.since_boot("tag");
@@ -137,7 +148,10 @@ impl State {
     }
 
     fn command_answer(&self, asked: &str) -> Vec<u8> {
-        let file = self.folder.join("text").join(asked.replace([' ', '/'], "_"));
+        let file = self
+            .folder
+            .join("text")
+            .join(asked.replace([' ', '/'], "_"));
         match fs::read(file) {
             Ok(mut bytes) => {
                 while bytes.last() == Some(&b'\n') {
@@ -145,9 +159,11 @@ impl State {
                 }
                 bytes
             }
-            Err(_) if asked == "get_throttled" => {
-                format!("throttled={:#x}", self.since_boot("text") | self.bits("throttled") & ACTIVE).into_bytes()
-            }
+            Err(_) if asked == "get_throttled" => format!(
+                "throttled={:#x}",
+                self.since_boot("text") | self.bits("throttled") & ACTIVE
+            )
+            .into_bytes(),
             Err(_) => NOT_REGISTERED.into(),
         }
     }
@@ -166,7 +182,9 @@ impl State {
     }
 
     fn text(&self, file: &str) -> Option<String> {
-        fs::read_to_string(self.folder.join(file)).ok().map(|text| text.trim().to_owned())
+        fs::read_to_string(self.folder.join(file))
+            .ok()
+            .map(|text| text.trim().to_owned())
     }
 
     /// Writes bits to a file. A failure is visible in the next answer.
@@ -177,21 +195,32 @@ impl State {
 
     fn log(&self, kind: Kind, number: u32, question: &str, outcome: &str) {
         let line = format!("{} {number:08x} {outcome} {question}\n", kind.name());
-        let asked = fs::File::options().create(true).append(true).open(self.folder.join("asked"));
+        let asked = fs::File::options()
+            .create(true)
+            .append(true)
+            .open(self.folder.join("asked"));
         drop(asked.and_then(|mut file| file.write_all(line.as_bytes())));
     }
 }
 
 /// The command in the value of a text tag.
 fn command(value: &[u8]) -> String {
-    let bytes: Vec<u8> = value.iter().skip(4).copied().take_while(|byte| *byte != 0).collect();
+    let bytes: Vec<u8> = value
+        .iter()
+        .skip(4)
+        .copied()
+        .take_while(|byte| *byte != 0)
+        .collect();
     String::from_utf8_lossy(&bytes).trim().to_owned()
 }
 
 /// The words in the value of another tag, in hex.
 fn arguments(value: &[u8]) -> String {
     let words = (0..value.len() / 4).filter_map(|index| word(value, index * 4));
-    words.map(|word| format!("{word:x}")).collect::<Vec<_>>().join(",")
+    words
+        .map(|word| format!("{word:x}"))
+        .collect::<Vec<_>>()
+        .join(",")
 }
 
 fn name(outcome: Outcome) -> &'static str {

@@ -1,4 +1,5 @@
-//! What the random test needs of a cluster with its exporters. Nodes are counted from 1, and node N is called `pi-N`.
+//! What the random test needs of a cluster with its exporters. Nodes are counted from 1, and node N
+//! is called `pi-N`.
 
 use std::time::Duration;
 
@@ -60,7 +61,8 @@ pub trait Datastore {
     fn start(&mut self, node: u8) -> Result<()>;
     /// Restarts the exporter of a node.
     fn restart_exporter(&mut self, node: u8) -> Result<()>;
-    /// Does what a cluster sees now and then without being faulty, and says what. It may fail without a quorum.
+    /// Does what a cluster sees now and then without being faulty, and says what. It may fail
+    /// without a quorum.
     fn disturb(&mut self) -> String;
     /// The log of each node since its last start.
     fn logs(&self) -> Vec<String>;

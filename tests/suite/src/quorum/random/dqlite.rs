@@ -23,7 +23,10 @@ impl Dqlite {
     pub fn new(size: u8) -> Result<Self> {
         let cluster = Cluster::start(size)?;
         faults::wait_until_settled(&cluster)?;
-        Ok(Self { exporters: HostExporter::all(&cluster)?, cluster })
+        Ok(Self {
+            exporters: HostExporter::all(&cluster)?,
+            cluster,
+        })
     }
 }
 
@@ -33,7 +36,14 @@ impl Datastore for Dqlite {
     }
 
     fn possible_faults(&self, other: u8) -> Vec<Fault> {
-        vec![Fault::Killed, Fault::Stopped, Fault::Frozen, Fault::Full, Fault::CutOff, Fault::Blocked(other)]
+        vec![
+            Fault::Killed,
+            Fault::Stopped,
+            Fault::Frozen,
+            Fault::Full,
+            Fault::CutOff,
+            Fault::Blocked(other),
+        ]
     }
 
     fn cause(&mut self, node: u8, fault: Fault) -> Result<()> {
@@ -50,7 +60,9 @@ impl Datastore for Dqlite {
 
     fn undo(&mut self, node: u8, fault: Fault) -> Result<()> {
         match fault {
-            Fault::Frozen if self.cluster.node(node)?.is_started() => self.cluster.node(node)?.thaw(),
+            Fault::Frozen if self.cluster.node(node)?.is_started() => {
+                self.cluster.node(node)?.thaw()
+            }
             Fault::Full => self.cluster.node(node)?.empty_disk(),
             Fault::CutOff => self.cluster.reconnect(node),
             Fault::Blocked(other) => self.cluster.unblock(node, other),
@@ -72,7 +84,10 @@ impl Datastore for Dqlite {
     }
 
     fn disturb(&mut self) -> String {
-        format!("many writes, committed: {}", self.cluster.write_burst().is_ok())
+        format!(
+            "many writes, committed: {}",
+            self.cluster.write_burst().is_ok()
+        )
     }
 
     fn logs(&self) -> Vec<String> {

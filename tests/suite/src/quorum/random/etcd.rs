@@ -25,7 +25,10 @@ impl Etcd {
         if has_learner {
             cluster.add_learner()?;
         }
-        Ok(Self { cluster, has_learner })
+        Ok(Self {
+            cluster,
+            has_learner,
+        })
     }
 }
 
@@ -36,14 +39,25 @@ impl Datastore for Etcd {
 
     /// A full quota is repaired only if every member can be defragmented, which a learner refuses.
     fn possible_faults(&self, other: u8) -> Vec<Fault> {
-        let always =
-            [Fault::Killed, Fault::Stopped, Fault::Frozen, Fault::CutOff, Fault::Blocked(other), Fault::PeersBlocked];
-        always.into_iter().chain((!self.has_learner).then_some(Fault::Full)).collect()
+        let always = [
+            Fault::Killed,
+            Fault::Stopped,
+            Fault::Frozen,
+            Fault::CutOff,
+            Fault::Blocked(other),
+            Fault::PeersBlocked,
+        ];
+        always
+            .into_iter()
+            .chain((!self.has_learner).then_some(Fault::Full))
+            .collect()
     }
 
     fn cause(&mut self, node: u8, fault: Fault) -> Result<()> {
         match fault {
-            Fault::Killed | Fault::Stopped => self.cluster.host(node)?.stop_member(fault == Fault::Killed),
+            Fault::Killed | Fault::Stopped => {
+                self.cluster.host(node)?.stop_member(fault == Fault::Killed)
+            }
             Fault::Frozen => self.cluster.host(node)?.set_frozen(true),
             Fault::Full => self.cluster.fill_quota(),
             Fault::CutOff => self.cluster.set_connected(node, false),
@@ -54,7 +68,9 @@ impl Datastore for Etcd {
 
     fn undo(&mut self, node: u8, fault: Fault) -> Result<()> {
         match fault {
-            Fault::Frozen if self.cluster.host(node)?.is_started() => self.cluster.host(node)?.set_frozen(false),
+            Fault::Frozen if self.cluster.host(node)?.is_started() => {
+                self.cluster.host(node)?.set_frozen(false)
+            }
             Fault::Full => self.cluster.until_done(&runbook::end_nospace()?),
             Fault::CutOff => self.cluster.set_connected(node, true),
             Fault::Blocked(other) => self.cluster.set_blocked(node, other, false),
@@ -81,7 +97,9 @@ impl Datastore for Etcd {
             self.has_learner = self.cluster.promote().is_err();
             return format!("the learner is promoted: {}", !self.has_learner);
         }
-        let writes = self.cluster.shell("for key in $(seq 20); do etcdctl --command-timeout=1s put $key 1; done");
+        let writes = self
+            .cluster
+            .shell("for key in $(seq 20); do etcdctl --command-timeout=1s put $key 1; done");
         format!("many writes, committed: {}", writes.is_ok())
     }
 

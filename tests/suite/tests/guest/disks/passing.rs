@@ -3,7 +3,8 @@
 use super::*;
 
 const SCRUBS: usize = 20;
-/// With the scrub, a command for each caller of `vdev_reopen` in OpenZFS that needs no fault, and those that load or unload a pool.
+/// With the scrub, a command for each caller of `vdev_reopen` in OpenZFS that needs no fault, and
+/// those that load or unload a pool.
 const OTHERS: [&str; 9] = [
     "slowly zpool reopen slow",
     "slowly zpool resilver slow",
@@ -40,7 +41,10 @@ fn slow_disks_fire_nothing_and_a_pool_that_stays_unopened_does() -> Result<()> {
     for line in std::iter::repeat_n("slowly zpool scrub -w slow", SCRUBS).chain(OTHERS) {
         steps(&guest, line)?;
         ensure!(
-            watch.prometheus.value("count(count_over_time(ALERTS{severity!='info'}[1h]))")?.is_none(),
+            watch
+                .prometheus
+                .value("count(count_over_time(ALERTS{severity!='info'}[1h]))")?
+                .is_none(),
             "an alert after {line}"
         );
     }
@@ -48,7 +52,10 @@ fn slow_disks_fire_nothing_and_a_pool_that_stays_unopened_does() -> Result<()> {
     println!("{offline} scrapes saw the pool OFFLINE.");
     ensure!(offline >= 20.0, "the test proves nothing");
     let mixed = "count_over_time((zfs_pool_state{state='offline'} == 1 and on (pool) zfs_pool_healthy)[1h:1s])";
-    ensure!(watch.prometheus.value(mixed)?.is_none(), "a page had the report of another state");
+    ensure!(
+        watch.prometheus.value(mixed)?.is_none(),
+        "a page had the report of another state"
+    );
 
     steps(&guest, "stay_unopened")?;
     watch.wait("ALERTS{alertname='ZfsPoolUnavailable',alertstate='firing'}")?;

@@ -28,12 +28,18 @@ pub(super) struct Home {
 impl Home {
     pub(super) fn with_two_workers() -> Result<Self> {
         let (kubernetes, cluster) = (Kubernetes::start()?, Cluster::start(1)?);
-        let mut home = Self { exporters: Vec::new(), kubernetes, cluster, recording: Recording::default() };
+        let mut home = Self {
+            exporters: Vec::new(),
+            kubernetes,
+            cluster,
+            recording: Recording::default(),
+        };
         for number in 1..=3 {
             if number > 1 {
                 home.cluster.add_alone()?.join_as_worker()?;
             }
-            home.kubernetes.join(home.cluster.node(number)?, OLD, number > 1)?;
+            home.kubernetes
+                .join(home.cluster.node(number)?, OLD, number > 1)?;
             home.start_exporter(number)?;
         }
         Ok(home)
@@ -41,8 +47,15 @@ impl Home {
 
     pub(super) fn start_exporter(&mut self, number: u8) -> Result<()> {
         let node = self.cluster.node(number)?;
-        Program::new("cp", "sh").args(["-c", HOST_FILES]).arg(node.root()).within(&checkout()).run(DEFAULT_TIMEOUT)?;
-        self.exporters.push(HostExporter::start(node, Installation::PackageWithNodeRole)?);
+        Program::new("cp", "sh")
+            .args(["-c", HOST_FILES])
+            .arg(node.root())
+            .within(&checkout())
+            .run(DEFAULT_TIMEOUT)?;
+        self.exporters.push(HostExporter::start(
+            node,
+            Installation::PackageWithNodeRole,
+        )?);
         Ok(())
     }
 
@@ -54,23 +67,40 @@ impl Home {
     /// The API server of a member runs, and its kubelet reports.
     pub(super) fn start_kubernetes(&mut self, number: u8, version: &str) -> Result<()> {
         self.kubernetes.run_on(self.cluster.node(number)?)?;
-        self.kubernetes.report(&format!("pi-{number}"), version, true)
+        self.kubernetes
+            .report(&format!("pi-{number}"), version, true)
     }
 
-    /// Lets the exporter on a host read its sources now. A question about an unknown node does that, and approves nothing.
+    /// Lets the exporter on a host read its sources now. A question about an unknown node does
+    /// that, and approves nothing.
     fn refresh(&self, number: u8) -> Result<&HostExporter> {
         let exporter = &self.exporters[usize::from(number) - 1];
-        gjallarhorn_rig::http::get(&format!("http://127.0.0.1:{}/v1/safe-to-stop?node=nobody", exporter.port()))?;
+        gjallarhorn_rig::http::get(&format!(
+            "http://127.0.0.1:{}/v1/safe-to-stop?node=nobody",
+            exporter.port()
+        ))?;
         Ok(exporter)
     }
 
     /// Waits until the exporter on a host has a sample.
-    pub(super) fn wait_for(&self, number: u8, family: &str, labels: &[&str], value: f64) -> Result<()> {
+    pub(super) fn wait_for(
+        &self,
+        number: u8,
+        family: &str,
+        labels: &[&str],
+        value: f64,
+    ) -> Result<()> {
         let exporter = &self.exporters[usize::from(number) - 1];
-        let has = || exporter.page().is_ok_and(|page| page.value(family, labels) == Some(value));
-        until(&format!("{family} {labels:?} {value} on pi-{number}"), TIMEOUT, || {
-            (has() || self.refresh(number).is_ok() && has()).then_some(())
-        })
+        let has = || {
+            exporter
+                .page()
+                .is_ok_and(|page| page.value(family, labels) == Some(value))
+        };
+        until(
+            &format!("{family} {labels:?} {value} on pi-{number}"),
+            TIMEOUT,
+            || (has() || self.refresh(number).is_ok() && has()).then_some(()),
+        )
         .with_context(|| format!("{:?}", exporter.command_to_service(&["explain", "quorum"])))
     }
 
@@ -84,7 +114,9 @@ impl Home {
         let mut text = String::new();
         let found = until(part, TIMEOUT, || {
             let port = self.refresh(1).ok()?.port();
-            text = gjallarhorn_rig::http::get(&format!("http://127.0.0.1:{port}/explain/quorum")).ok()?.text();
+            text = gjallarhorn_rig::http::get(&format!("http://127.0.0.1:{port}/explain/quorum"))
+                .ok()?
+                .text();
             text.contains(part).then_some(())
         });
         found.context(text)
@@ -92,9 +124,11 @@ impl Home {
 
     /// Records the present pages, which stand for some minutes.
     pub(super) fn record(&mut self, minutes: u64) -> Result<()> {
-        let page = |exporter: &HostExporter| Ok((exporter.host().to_owned(), exporter.page()?.text));
+        let page =
+            |exporter: &HostExporter| Ok((exporter.host().to_owned(), exporter.page()?.text));
         let pages = self.exporters.iter().map(page).collect::<Result<_>>()?;
-        self.recording.add(minutes, pages, self.cluster.is_written());
+        self.recording
+            .add(minutes, pages, self.cluster.is_written());
         Ok(())
     }
 
@@ -102,14 +136,23 @@ impl Home {
     pub(super) fn record_healthy(&mut self, minutes: u64) -> Result<()> {
         for number in 1..=3 {
             let exporter = &self.exporters[usize::from(number) - 1];
-            until(&format!("pi-{number} to see a healthy cluster"), TIMEOUT, || {
-                let page = self.refresh(number).ok()?.page().ok()?;
-                let is_ready = |line: &&str| line.starts_with("quorum_api_server_ready{") && line.ends_with(" 1");
-                let is_named = !page.text.contains("node=\"10.");
-                let ready = page.text.lines().filter(is_ready).count();
-                (is_named && ready == 3 && page.value("quorum_ha", &[]) == Some(1.0)).then_some(())
-            })
-            .with_context(|| format!("{:?}", exporter.command_to_service(&["explain", "quorum"])))?;
+            until(
+                &format!("pi-{number} to see a healthy cluster"),
+                TIMEOUT,
+                || {
+                    let page = self.refresh(number).ok()?.page().ok()?;
+                    let is_ready = |line: &&str| {
+                        line.starts_with("quorum_api_server_ready{") && line.ends_with(" 1")
+                    };
+                    let is_named = !page.text.contains("node=\"10.");
+                    let ready = page.text.lines().filter(is_ready).count();
+                    (is_named && ready == 3 && page.value("quorum_ha", &[]) == Some(1.0))
+                        .then_some(())
+                },
+            )
+            .with_context(|| {
+                format!("{:?}", exporter.command_to_service(&["explain", "quorum"]))
+            })?;
         }
         self.record(minutes)
     }

@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 use crate::fortnight::evaluation;
 use crate::fortnight::household::Household;
 
-/// A file that keeps the pages. If it exists they are not recorded again, which is enough after a change of the rules.
+/// A file that keeps the pages. If it exists they are not recorded again, which is enough after a
+/// change of the rules.
 const KEPT: &str = "GJALLARHORN_STORY";
 /// The hour at which the story begins. Warnings ring only by day.
 const HOUR: u64 = 9;
@@ -43,11 +44,15 @@ struct State {
 
 impl Recording {
     pub(super) fn kept_or(record: impl FnOnce() -> Result<Self>) -> Result<Self> {
-        let Some(file) = std::env::var_os(KEPT) else { return record() };
+        let Some(file) = std::env::var_os(KEPT) else {
+            return record();
+        };
         if !Path::new(&file).exists() {
             std::fs::write(&file, serde_json::to_string(&record()?)?)?;
         }
-        Ok(serde_json::from_reader(std::io::BufReader::new(std::fs::OpenOptions::new().read(true).open(file)?))?)
+        Ok(serde_json::from_reader(std::io::BufReader::new(
+            std::fs::OpenOptions::new().read(true).open(file)?,
+        ))?)
     }
 
     pub(super) fn begin_step(&mut self) {
@@ -55,56 +60,91 @@ impl Recording {
     }
 
     pub(super) fn maintain(&mut self, host: &str, minutes: u64) {
-        self.maintenance.insert(self.end, (host.to_owned(), minutes));
+        self.maintenance
+            .insert(self.end, (host.to_owned(), minutes));
     }
 
     pub(super) fn add(&mut self, minutes: u64, pages: BTreeMap<String, String>, is_written: bool) {
         let recorded = Timestamp::now().unix_seconds();
-        self.states.push(State { begin: self.end, end: self.end + minutes, recorded, is_written, pages });
+        self.states.push(State {
+            begin: self.end,
+            end: self.end + minutes,
+            recorded,
+            is_written,
+            pages,
+        });
         self.end += minutes;
     }
 
     /// The messages of each step.
     pub(super) fn messages(&self) -> Result<Vec<Vec<Message>>> {
         let folder = checkout().join("rules/essential");
-        let rules = tree::files(&folder, ".yaml")?.into_iter().map(|file| tree::read(&folder.join(file)));
+        let rules = tree::files(&folder, ".yaml")?
+            .into_iter()
+            .map(|file| tree::read(&folder.join(file)));
         let rules = rules.collect::<Result<String>>()?;
-        let names: BTreeSet<&str> = rules.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")).collect();
+        let names: BTreeSet<&str> = rules
+            .lines()
+            .filter_map(|line| line.trim().strip_prefix("- alert: "))
+            .collect();
         let mut expectations = "    alert_rule_test:\n".to_owned();
-        for (minute, name) in (0..self.end).flat_map(|minute| names.iter().map(move |name| (minute, name))) {
-            writeln!(expectations, "      - {{alertname: {name}, eval_time: {minute}m}}")?;
+        for (minute, name) in
+            (0..self.end).flat_map(|minute| names.iter().map(move |name| (minute, name)))
+        {
+            writeln!(
+                expectations,
+                "      - {{alertname: {name}, eval_time: {minute}m}}"
+            )?;
         }
         let mut firing = promtool::alerts(&evaluation::run(&self.household()?, &expectations)?)?;
         let mut phone = Phone::new(HOUR)?;
         for minute in 0..self.end {
-            phone.evaluated(minute * 60, &firing.remove(&(minute * 60)).unwrap_or_default())?;
+            phone.evaluated(
+                minute * 60,
+                &firing.remove(&(minute * 60)).unwrap_or_default(),
+            )?;
             if let Some((host, minutes)) = self.maintenance.get(&minute) {
                 phone.maintain(host, minutes * 60);
             }
         }
         let mut steps = vec![Vec::new(); self.steps.len()];
         for message in phone.wait_until(self.end * 60)? {
-            steps[self.steps.partition_point(|begin| begin * 60 <= message.second) - 1].push(message.clone());
+            steps[self
+                .steps
+                .partition_point(|begin| begin * 60 <= message.second)
+                - 1]
+            .push(message.clone());
         }
         Ok(steps)
     }
 
-    /// What Prometheus scrapes. The times of the last reads and the index of the log go on while a page stands.
+    /// What Prometheus scrapes. The times of the last reads and the index of the log go on while a
+    /// page stands.
     fn household(&self) -> Result<Household> {
         let mut house = Household::new(self.end, 1)?;
         house.set("router", "up", 0..self.end, |_| 1.0);
         let (first, mut index) = (self.states.first().map_or(0.0, |state| state.recorded), 0.0);
         for state in &self.states {
             let (time, begin) = (state.begin..state.end, state.begin as f64 * 60.0);
-            let growth = |now: f64| if state.is_written { 5.0 * (now - begin) } else { 0.0 };
+            let growth = |now: f64| {
+                if state.is_written {
+                    5.0 * (now - begin)
+                } else {
+                    0.0
+                }
+            };
             for (host, page) in &state.pages {
                 house.set(host, "up", time.clone(), |_| 1.0);
                 for (series, value) in page.lines().filter_map(|line| line.rsplit_once(' ')) {
                     let name = series.split('{').next().unwrap_or_default();
-                    let Some(value) = value.parse::<f64>().ok().filter(|_| house.uses(name)) else { continue };
+                    let Some(value) = value.parse::<f64>().ok().filter(|_| house.uses(name)) else {
+                        continue;
+                    };
                     house.set(host, series, time.clone(), |now| match name {
                         "quorum_raft_last_index" => index + growth(now),
-                        "gjallarhorn_source_last_success_timestamp_seconds" => (now + value - state.recorded).round(),
+                        "gjallarhorn_source_last_success_timestamp_seconds" => {
+                            (now + value - state.recorded).round()
+                        }
                         _ if name.ends_with("_timestamp_seconds") => value - first,
                         _ => value,
                     });

@@ -15,8 +15,14 @@ fn each_sickness_is_one_message_with_its_cause() -> Result<()> {
     let steps = [
         STEPS[0],
         ("not ready", Some("🟠 microk8s: Node pi-2 is not ready")),
-        ("expired", Some("🔴 microk8s: Kubernetes is down, server.crt has expired. Renew it on each node")),
-        ("damaged", Some("🔴 microk8s: one more failure stops the cluster (pi-3 has damaged files)")),
+        (
+            "expired",
+            Some("🔴 microk8s: Kubernetes is down, server.crt has expired. Renew it on each node"),
+        ),
+        (
+            "damaged",
+            Some("🔴 microk8s: one more failure stops the cluster (pi-3 has damaged files)"),
+        ),
     ];
     judge(&steps, &home.recording)
 }
@@ -24,7 +30,11 @@ fn each_sickness_is_one_message_with_its_cause() -> Result<()> {
 fn not_ready(home: &mut Home) -> Result<()> {
     for (is_ready, minutes) in [(false, 20), (true, 5)] {
         home.kubernetes.report("pi-2", OLD, is_ready)?;
-        home.wait_for_all("quorum_kubernetes_node_ready", &[r#"node="pi-2""#], f64::from(is_ready))?;
+        home.wait_for_all(
+            "quorum_kubernetes_node_ready",
+            &[r#"node="pi-2""#],
+            f64::from(is_ready),
+        )?;
         home.record(minutes)?;
     }
     Ok(())
@@ -33,7 +43,11 @@ fn not_ready(home: &mut Home) -> Result<()> {
 fn expired(home: &mut Home) -> Result<()> {
     home.kubernetes.renew_certificate(-1)?;
     for node in ["pi-1", "pi-2", "pi-3"] {
-        home.wait_for_all("quorum_api_server_fault", &[node, "certificate_expired"], 1.0)?;
+        home.wait_for_all(
+            "quorum_api_server_fault",
+            &[node, "certificate_expired"],
+            1.0,
+        )?;
     }
     home.explains("server.crt has expired: `sudo microk8s refresh-certs -e server.crt`")?;
     home.record(20)?;
@@ -47,7 +61,10 @@ fn damaged(home: &mut Home) -> Result<()> {
     home.kubernetes.report("pi-3", OLD, false)?;
     let node = home.cluster.node(3)?;
     node.kill()?;
-    std::fs::OpenOptions::new().write(true).open(node.data_folder().join("open-1"))?.set_len(44)?;
+    std::fs::OpenOptions::new()
+        .write(true)
+        .open(node.data_folder().join("open-1"))?
+        .set_len(44)?;
     home.wait_for_all("quorum_member_down_cause", &["pi-3", "files_damaged"], 1.0)?;
     home.explains("the files of pi-3 are damaged; let it leave and join again")?;
     home.record(20)?;

@@ -1,4 +1,5 @@
-//! Runs the loop of `docs/microk8s-upgrade.md` on the first host. Its `ssh` waits while the test does what a refresh does.
+//! Runs the loop of `docs/microk8s-upgrade.md` on the first host. Its `ssh` waits while the test
+//! does what a refresh does.
 
 use std::time::Duration;
 
@@ -15,8 +16,9 @@ const TIMEOUT: Duration = Duration::from_secs(300);
 /// Longer than the time between two questions of `--wait`.
 const NEXT_QUESTION: Duration = Duration::from_secs(8);
 
-/// Upgrades these nodes. Kubernetes does not start again on the `broken` one, and only then the loop's maintenance is passed to the
-/// router. Returns the nodes that were refreshed, and the output of the loop.
+/// Upgrades these nodes. Kubernetes does not start again on the `broken` one, and only then the
+/// loop's maintenance is passed to the router. Returns the nodes that were refreshed, and the
+/// output of the loop.
 pub(super) fn run(
     home: &mut Home,
     nodes: &str,
@@ -24,7 +26,9 @@ pub(super) fn run(
     broken: Option<u8>,
 ) -> Result<(Vec<u8>, String)> {
     let page = tree::read(&checkout().join("docs/microk8s-upgrade.md"))?;
-    let (_, rest) = page.split_once("```sh\nfor node in pi-2 pi-3 pi-1").context("the loop")?;
+    let (_, rest) = page
+        .split_once("```sh\nfor node in pi-2 pi-3 pi-1")
+        .context("the loop")?;
     let (body, _) = rest.split_once("```").context("the end of the loop")?;
     // The wait for a node that never comes back is cut short.
     let body = body.replace("--timeout 15m", "--timeout $(cat timeout)");
@@ -43,7 +47,13 @@ pub(super) fn run(
     {
         refreshed.push(number);
         let name = format!("pi-{number}");
-        ensure!(running.log().contains(&format!("/v1/maintenance?host={name}&time=15m")), "{}", running.log());
+        ensure!(
+            running
+                .log()
+                .contains(&format!("/v1/maintenance?host={name}&time=15m")),
+            "{}",
+            running.log()
+        );
         if broken.is_some() {
             home.recording.maintain(&name, 15);
         }
@@ -56,9 +66,12 @@ pub(super) fn run(
         if broken == Some(number) {
             std::fs::write(folder.path().join("timeout"), "20s")?;
         }
-        // `snap refresh` returns before Kubernetes is ready, and the Node is still ready from before.
+        // `snap refresh` returns before Kubernetes is ready, and the Node is still ready from
+        // before.
         std::fs::write(folder.path().join(&name), "")?;
-        never("a yes before Kubernetes is back", NEXT_QUESTION, || next(&mut running, refreshed.len()).flatten())?;
+        never("a yes before Kubernetes is back", NEXT_QUESTION, || {
+            next(&mut running, refreshed.len()).flatten()
+        })?;
         if broken == Some(number) {
             home.kubernetes.report(&name, versions.0, false)?;
             continue;
@@ -76,7 +89,10 @@ pub(super) fn run(
 fn next(running: &mut Running, done: usize) -> Option<Option<u8>> {
     let has_ended = running.has_ended();
     let log = running.log();
-    let number = log.lines().filter_map(|line| line.strip_prefix("refresh of pi-")?.parse().ok()).nth(done);
+    let number = log
+        .lines()
+        .filter_map(|line| line.strip_prefix("refresh of pi-")?.parse().ok())
+        .nth(done);
     (number.is_some() || has_ended).then_some(number)
 }
 

@@ -1,6 +1,8 @@
-//! What is added to `alertmanager.yml`: a receiver, and a first route that takes only the alerts of our rules.
+//! What is added to `alertmanager.yml`: a receiver, and a first route that takes only the alerts of
+//! our rules.
 //!
-//! They are known by a label. Other people's rules have alerts of the same names, such as `Watchdog`, which must go where they went.
+//! They are known by a label. Other people's rules have alerts of the same names, such as
+//! `Watchdog`, which must go where they went.
 
 use anyhow::{Context, Result};
 use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
@@ -14,8 +16,7 @@ use crate::terminal::print;
 
 const RECEIVER: &str = "gjallarhorn";
 /// As in `deploy/alertmanager/alertmanager.yml`.
-const GROUPING: &str =
-    "group_by: [alertname, instance, cluster]\ngroup_wait: 10s\ngroup_interval: 1m\nrepeat_interval: 4h";
+const GROUPING: &str = "group_by: [alertname, instance, cluster]\ngroup_wait: 10s\ngroup_interval: 1m\nrepeat_interval: 4h";
 /// The alerts that the router cannot be relied on to deliver.
 const ABOUT_ROUTER: &str = "matchers: ['alertname=~\"RouterDown|AlertmanagerNotSending\"']";
 
@@ -39,53 +40,79 @@ impl<'a> Configuration<'a> {
     }
 
     fn receiver(&self, name: &str) -> Option<&Value> {
-        items(&self.tree["receivers"]).iter().find(|receiver| receiver["name"] == name)
+        items(&self.tree["receivers"])
+            .iter()
+            .find(|receiver| receiver["name"] == name)
     }
 
     pub(super) fn has_receiver(&self) -> bool {
         self.receiver(RECEIVER).is_some()
     }
 
-    /// Adds the receiver for the router at `HOST:PORT`, unless there is one. Returns the file with the token, if it is ours.
+    /// Adds the receiver for the router at `HOST:PORT`, unless there is one. Returns the file with
+    /// the token, if it is ours.
     pub(super) fn send_to(&mut self, router: &str, token: &str) -> Result<Option<File>> {
         let path = self.daemon.beside(pair_secrets::TOKEN);
         let name = path.display().to_string();
-        let file =
-            File::secret(&path, Reader::Alertmanager, "Alertmanager's copy of the token", token, self.daemon.group)?;
+        let file = File::secret(
+            &path,
+            Reader::Alertmanager,
+            "Alertmanager's copy of the token",
+            token,
+            self.daemon.group,
+        )?;
         if let Some(receiver) = self.receiver(RECEIVER) {
-            let reads = |webhook: &Value| webhook["http_config"]["authorization"]["credentials_file"] == name.as_str();
-            return Ok(items(&receiver["webhook_configs"]).iter().any(reads).then_some(file));
+            let reads = |webhook: &Value| {
+                webhook["http_config"]["authorization"]["credentials_file"] == name.as_str()
+            };
+            return Ok(items(&receiver["webhook_configs"])
+                .iter()
+                .any(reads)
+                .then_some(file));
         }
-        let receiver =
-            format!("name: {RECEIVER}\nwebhook_configs:\n  - {}", webhook(router, &name).replace('\n', "\n    "));
-        self.file.edit(Edit::new(Action::Append, "receivers", receiver, "the router").known_by("name"))?;
+        let receiver = format!(
+            "name: {RECEIVER}\nwebhook_configs:\n  - {}",
+            webhook(router, &name).replace('\n', "\n    ")
+        );
+        self.file.edit(
+            Edit::new(Action::Append, "receivers", receiver, "the router").known_by("name"),
+        )?;
         Ok(Some(file))
     }
 
-    /// Adds the webhook for the other router. Both Alertmanagers must have the two in the same order, by which they tell each other
-    /// what they have sent.
+    /// Adds the webhook for the other router. Both Alertmanagers must have the two in the same
+    /// order, by which they tell each other what they have sent.
     pub(super) fn send_to_other(&mut self, other: &Other) -> Result<()> {
         let tree = yaml::tree(self.file.text())?;
         let mut receivers = items(&tree["receivers"]).iter().enumerate();
-        let (number, receiver) =
-            receivers.find(|(_, one)| one["name"] == RECEIVER).context("there is no receiver for the router")?;
+        let (number, receiver) = receivers
+            .find(|(_, one)| one["name"] == RECEIVER)
+            .context("there is no receiver for the router")?;
         let webhooks = items(&receiver["webhook_configs"]);
-        let mut addresses = webhooks.iter().filter_map(|webhook| network::address(webhook["url"].as_str()?));
+        let mut addresses = webhooks
+            .iter()
+            .filter_map(|webhook| network::address(webhook["url"].as_str()?));
         if addresses.any(|address| network::is_same(&address, &other.router)) {
             return Ok(());
         }
-        let token =
-            webhooks.iter().find_map(|webhook| webhook["http_config"]["authorization"]["credentials_file"].as_str());
+        let token = webhooks.iter().find_map(|webhook| {
+            webhook["http_config"]["authorization"]["credentials_file"].as_str()
+        });
         let token = token.with_context(|| {
             format!("the receiver `{RECEIVER}` has no `credentials_file`. Add the partner's webhook to it")
         })?;
-        let (action, why) =
-            if other.is_primary { (Action::Prepend, "the primary") } else { (Action::Append, "the standby") };
+        let (action, why) = if other.is_primary {
+            (Action::Prepend, "the primary")
+        } else {
+            (Action::Append, "the standby")
+        };
         let path = format!("receivers.{number}.webhook_configs");
-        self.file.edit(Edit::new(action, &path, webhook(&other.router, token), why))
+        self.file
+            .edit(Edit::new(action, &path, webhook(&other.router, token), why))
     }
 
-    /// Whether it repeats the Watchdog alert every minute, or will once [`Configuration::route`] has added the routes.
+    /// Whether it repeats the Watchdog alert every minute, or will once [`Configuration::route`]
+    /// has added the routes.
     pub(super) fn will_repeat_watchdog(&self) -> bool {
         self.lacks_route() || repeats_watchdog(&self.tree["route"])
     }
@@ -96,14 +123,18 @@ impl<'a> Configuration<'a> {
 
     /// Adds the routes, unless our alerts have one or all alerts go to the router.
     pub(super) fn route(&mut self) -> Result<()> {
-        let root = self.tree["route"]["receiver"].as_str().unwrap_or_default().to_owned();
+        let root = self.tree["route"]["receiver"]
+            .as_str()
+            .unwrap_or_default()
+            .to_owned();
         if !self.lacks_route() {
             return Ok(());
         }
         // Debian's example sends everything to example.org.
         let is_example = self.receiver(&root).is_none_or(|receiver| {
             let mails = items(&receiver["email_configs"]);
-            root == "team-X-mails" && matches!(mails, [mail] if mail["to"] == "team-X+alerts@example.org")
+            root == "team-X-mails"
+                && matches!(mails, [mail] if mail["to"] == "team-X+alerts@example.org")
         });
         let mut route = format!(
             "matchers: ['{}=\"{}\"']\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
@@ -115,7 +146,11 @@ impl<'a> Configuration<'a> {
         );
         let is_new = first_files::is_one(self.file.text());
         if is_new || is_example {
-            let why = if is_new { "all other alerts" } else { REPLACES_EXAMPLE };
+            let why = if is_new {
+                "all other alerts"
+            } else {
+                REPLACES_EXAMPLE
+            };
             self.file.edit(Edit::new(
                 Action::Append,
                 "route.routes",
@@ -129,20 +164,28 @@ impl<'a> Configuration<'a> {
                 root.escape_debug()
             ));
         } else {
-            route.push_str("\n  # The router cannot report its own failure, so these go to your receiver too.");
+            route.push_str(
+                "\n  # The router cannot report its own failure, so these go to your receiver too.",
+            );
             route.push_str(&format!(
                 "\n  - {{{ABOUT_ROUTER}, receiver: {}, continue: true}}\n  - {{{ABOUT_ROUTER}}}",
                 quoted(&root)
             ));
         }
         self.file.edit(
-            Edit::new(Action::Prepend, "route.routes", route, "only the alerts of Gjallarhorn's rules")
-                .known_by("matchers"),
+            Edit::new(
+                Action::Prepend,
+                "route.routes",
+                route,
+                "only the alerts of Gjallarhorn's rules",
+            )
+            .known_by("matchers"),
         )
     }
 
-    /// Takes our alerts out of inhibitions by severity alone. By the one in Debian's example, a critical alert about one pool would
-    /// hide the warning about another pool on another host. Nor should ours hide somebody's own.
+    /// Takes our alerts out of inhibitions by severity alone. By the one in Debian's example, a
+    /// critical alert about one pool would hide the warning about another pool on another host. Nor
+    /// should ours hide somebody's own.
     pub(super) fn exempt(&mut self) {
         let matcher = format!("'{}!=\"{}\"'", LABEL.0, LABEL.1);
         for (number, rule) in items(&self.tree["inhibit_rules"]).iter().enumerate() {
@@ -151,11 +194,20 @@ impl<'a> Configuration<'a> {
                 ("target", "the router knows which of its alerts to hide"),
             ] {
                 let key = |ending: &str| &rule[format!("{side}_{ending}")];
-                let pairs = [key("match"), key("match_re")].into_iter().filter_map(Value::as_mapping);
+                let pairs = [key("match"), key("match_re")]
+                    .into_iter()
+                    .filter_map(Value::as_mapping);
                 let older = pairs.flat_map(|pairs| pairs.keys().filter_map(Value::as_str));
-                let is_general = older.chain(texts(key("matchers")).flat_map(labels)).all(|label| label == "severity");
+                let is_general = older
+                    .chain(texts(key("matchers")).flat_map(labels))
+                    .all(|label| label == "severity");
                 let path = format!("inhibit_rules.{number}.{side}_matchers");
-                if is_general && self.file.edit(Edit::new(Action::Append, &path, &matcher, why)).is_err() {
+                if is_general
+                    && self
+                        .file
+                        .edit(Edit::new(Action::Append, &path, &matcher, why))
+                        .is_err()
+                {
                     print(&format!(
                         "warning: inhibit rule {} of {} may hide alerts that it was not meant for, and shares its lines with another. \
                          Add {matcher} to its `{side}_matchers`.\n",
@@ -170,7 +222,9 @@ impl<'a> Configuration<'a> {
 
 /// Whether a receiver is one like `null`.
 fn sends_nothing(receiver: &Value) -> bool {
-    receiver.as_mapping().is_some_and(|keys| keys.values().all(|configs| items(configs).is_empty()))
+    receiver
+        .as_mapping()
+        .is_some_and(|keys| keys.values().all(|configs| items(configs).is_empty()))
 }
 
 fn webhook(router: &str, token_file: &str) -> String {
@@ -187,7 +241,8 @@ fn labels(matchers: &str) -> impl Iterator<Item = &str> {
 }
 
 fn matches(route: &Value, name: &str, value: &str) -> bool {
-    texts(&route["matchers"]).any(|matcher| matcher.replace([' ', '"'], "") == format!("{name}={value}"))
+    texts(&route["matchers"])
+        .any(|matcher| matcher.replace([' ', '"'], "") == format!("{name}={value}"))
 }
 
 fn has_own_route(route: &Value) -> bool {
@@ -196,8 +251,14 @@ fn has_own_route(route: &Value) -> bool {
 
 fn repeats_watchdog(route: &Value) -> bool {
     let is_often = |inner: &Value| {
-        let group_interval = inner.get("group_interval").unwrap_or(&route["group_interval"]);
-        matches(inner, "alertname", "Watchdog") && inner["repeat_interval"] == "1m" && group_interval == "1m"
+        let group_interval = inner
+            .get("group_interval")
+            .unwrap_or(&route["group_interval"]);
+        matches(inner, "alertname", "Watchdog")
+            && inner["repeat_interval"] == "1m"
+            && group_interval == "1m"
     };
-    items(&route["routes"]).iter().any(|inner| is_often(inner) || repeats_watchdog(inner))
+    items(&route["routes"])
+        .iter()
+        .any(|inner| is_often(inner) || repeats_watchdog(inner))
 }

@@ -1,7 +1,7 @@
 //! Makes Prometheus and Alertmanager come back after a reboot.
 //!
-//! With Debian's units, systemd gives up after five starts within a few seconds. An Alertmanager with a cluster cannot start before
-//! its machine has an address, and DHCP takes longer than that.
+//! With Debian's units, systemd gives up after five starts within a few seconds. An Alertmanager
+//! with a cluster cannot start before its machine has an address, and DHCP takes longer than that.
 
 use std::path::Path;
 
@@ -23,9 +23,17 @@ Restart=always
 RestartSec=5
 ";
 
-/// The drop-in for the service of a server. One that is there stays as it is, because a person may have edited it.
+/// The drop-in for the service of a server. One that is there stays as it is, because a person may
+/// have edited it.
 pub(super) fn drop_in(daemon: &Daemon) -> Result<File> {
-    let path = Path::new("/etc/systemd/system").join(format!("{}.d/gjallarhorn.conf", daemon.unit.name));
+    let path =
+        Path::new("/etc/systemd/system").join(format!("{}.d/gjallarhorn.conf", daemon.unit.name));
     let text = disk::read(&path)?.unwrap_or_else(|| DROP_IN.to_owned());
-    File::new(&path, Kind::Own, Reader::Systemd, "restarts without a limit", Some(text))
+    File::new(
+        &path,
+        Kind::Own,
+        Reader::Systemd,
+        "restarts without a limit",
+        Some(text),
+    )
 }

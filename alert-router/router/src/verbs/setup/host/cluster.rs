@@ -18,9 +18,15 @@ pub(super) struct Other {
 impl Other {
     /// `None` for a router without a partner.
     pub(super) fn of(config: &Config) -> Option<Other> {
-        let partner = config.partner.as_ref().filter(|partner| partner.role != PartnerRole::Witness)?;
+        let partner = config
+            .partner
+            .as_ref()
+            .filter(|partner| partner.role != PartnerRole::Witness)?;
         let host = host_of(&partner.url)?;
-        let name = partner.name.clone().unwrap_or_else(|| short(&host).to_owned());
+        let name = partner
+            .name
+            .clone()
+            .unwrap_or_else(|| short(&host).to_owned());
         Some(Other {
             router: network::address(&partner.url)?,
             is_primary: partner.role == PartnerRole::Standby,

@@ -1,4 +1,5 @@
-//! The short files with which a new Prometheus and a new Alertmanager start, in place of Debian's long examples.
+//! The short files with which a new Prometheus and a new Alertmanager start, in place of Debian's
+//! long examples.
 
 use std::path::Path;
 
@@ -24,11 +25,14 @@ receivers:
   - name: nobody
 ";
 
-/// Writes the file of a package that apt is about to install, unless an earlier installation has left one.
+/// Writes the file of a package that apt is about to install, unless an earlier installation has
+/// left one.
 pub(super) fn before_install(package: &str) -> Result<()> {
     let (path, text) = match package {
         _ if package == PROMETHEUS.package => ("/etc/prometheus/prometheus.yml", OF_PROMETHEUS),
-        _ if package == ALERTMANAGER.package => ("/etc/prometheus/alertmanager.yml", OF_ALERTMANAGER),
+        _ if package == ALERTMANAGER.package => {
+            ("/etc/prometheus/alertmanager.yml", OF_ALERTMANAGER)
+        }
         _ => return Ok(()),
     };
     if Path::new(path).exists() {
@@ -40,13 +44,18 @@ pub(super) fn before_install(package: &str) -> Result<()> {
     disk::replace(Path::new(path), text, disk::PUBLIC)
 }
 
-/// A new Prometheus has no rules about hosts that ours could repeat. Settings that a person has edited stay as they are.
+/// A new Prometheus has no rules about hosts that ours could repeat. Settings that a person has
+/// edited stay as they are.
 fn switch_on_host_rules() -> Result<()> {
     const SHIPPED: &str = include_str!("../../../../../../deploy/debian/alerts.yaml");
     if disk::read(Path::new(SETTINGS))?.as_deref() != Some(SHIPPED) {
         return Ok(());
     }
-    disk::replace(Path::new(SETTINGS), &SHIPPED.replace("\n# house: ", "\nhouse: "), disk::PUBLIC)
+    disk::replace(
+        Path::new(SETTINGS),
+        &SHIPPED.replace("\n# house: ", "\nhouse: "),
+        disk::PUBLIC,
+    )
 }
 
 /// Whether a text is one of these, with no line of a person.

@@ -18,25 +18,51 @@ const HEADER: &str = "# Written by `gjallarhorn-router setup`.\napiVersion: 1\n"
 
 /// The folder that the service of Grafana's package is told to read; `None` without Grafana.
 fn provisioning() -> Option<PathBuf> {
-    let defaults = disk::read(Path::new("/etc/default/grafana-server")).ok().flatten().unwrap_or_default();
-    let named = defaults.lines().rev().find_map(|line| line.trim().strip_prefix("PROVISIONING_CFG_DIR="));
-    Some(PathBuf::from(named.unwrap_or("/etc/grafana/provisioning").trim_matches(['"', '\''])))
-        .filter(|folder| folder.is_dir())
+    let defaults = disk::read(Path::new("/etc/default/grafana-server"))
+        .ok()
+        .flatten()
+        .unwrap_or_default();
+    let named = defaults
+        .lines()
+        .rev()
+        .find_map(|line| line.trim().strip_prefix("PROVISIONING_CFG_DIR="));
+    Some(PathBuf::from(
+        named
+            .unwrap_or("/etc/grafana/provisioning")
+            .trim_matches(['"', '\'']),
+    ))
+    .filter(|folder| folder.is_dir())
 }
 
 /// None without Grafana.
 pub(super) fn files(prometheus: &Daemon, router_url: Option<&str>) -> Result<Vec<File>> {
-    let Some(folder) = provisioning() else { return Ok(Vec::new()) };
-    let dashboard = |(name, text): (PathBuf, String)| {
-        File::new(&Path::new(DASHBOARDS).join(name), Kind::Generated, Reader::Grafana, "the dashboards", Some(text))
+    let Some(folder) = provisioning() else {
+        return Ok(Vec::new());
     };
-    let mut files: Vec<File> =
-        gjallarhorn_release::dashboards(router_url).into_iter().map(dashboard).collect::<Result<_>>()?;
+    let dashboard = |(name, text): (PathBuf, String)| {
+        File::new(
+            &Path::new(DASHBOARDS).join(name),
+            Kind::Generated,
+            Reader::Grafana,
+            "the dashboards",
+            Some(text),
+        )
+    };
+    let mut files: Vec<File> = gjallarhorn_release::dashboards(router_url)
+        .into_iter()
+        .map(dashboard)
+        .collect::<Result<_>>()?;
     let provider = format!(
         "{HEADER}providers:\n  - name: gjallarhorn\n    folder: Gjallarhorn\n    type: file\n    options: {{path: {DASHBOARDS}}}\n"
     );
     let path = folder.join("dashboards").join(NAME);
-    files.push(File::new(&path, Kind::Own, Reader::Grafana, "shows Grafana the dashboards", Some(provider))?);
+    files.push(File::new(
+        &path,
+        Kind::Own,
+        Reader::Grafana,
+        "shows Grafana the dashboards",
+        Some(provider),
+    )?);
     let sources = folder.join("datasources");
     if has_source(&sources, prometheus) {
         return Ok(files);
@@ -50,7 +76,13 @@ pub(super) fn files(prometheus: &Daemon, router_url: Option<&str>) -> Result<Vec
          url: {}\n",
         quoted(&prometheus.url)
     );
-    files.push(File::new(&sources.join(NAME), Kind::Own, Reader::Grafana, "Grafana's data source", Some(source))?);
+    files.push(File::new(
+        &sources.join(NAME),
+        Kind::Own,
+        Reader::Grafana,
+        "Grafana's data source",
+        Some(source),
+    )?);
     Ok(files)
 }
 
@@ -58,9 +90,12 @@ pub(super) fn files(prometheus: &Daemon, router_url: Option<&str>) -> Result<Vec
 fn has_source(folder: &Path, prometheus: &Daemon) -> bool {
     let names = bounded::list(folder, 1000).unwrap_or_default().into_iter();
     let names = names.filter(|name| name.ends_with(".yaml") || name.ends_with(".yml"));
-    names.filter_map(|name| yaml::tree(&disk::read(&folder.join(name)).ok()??).ok()).any(|tree| {
-        let mut addresses =
-            items(&tree["datasources"]).iter().filter_map(|source| network::address(source["url"].as_str()?));
-        addresses.any(|address| network::is_same(&address, &prometheus.address()))
-    })
+    names
+        .filter_map(|name| yaml::tree(&disk::read(&folder.join(name)).ok()??).ok())
+        .any(|tree| {
+            let mut addresses = items(&tree["datasources"])
+                .iter()
+                .filter_map(|source| network::address(source["url"].as_str()?));
+            addresses.any(|address| network::is_same(&address, &prometheus.address()))
+        })
 }

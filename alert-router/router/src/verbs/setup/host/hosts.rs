@@ -46,27 +46,47 @@ struct Typed {
 
 impl Typed {
     fn read(text: &str) -> Result<Typed> {
-        let wrong = || format!("`{}` is not a host name. Write NAME, NAME:PORT or NAME=ADDRESS", text.escape_debug());
-        let (name, place) =
-            text.trim().split_once('=').map_or((None, text.trim()), |(name, place)| (Some(name), place));
+        let wrong = || {
+            format!(
+                "`{}` is not a host name. Write NAME, NAME:PORT or NAME=ADDRESS",
+                text.escape_debug()
+            )
+        };
+        let (name, place) = text
+            .trim()
+            .split_once('=')
+            .map_or((None, text.trim()), |(name, place)| (Some(name), place));
         ensure!(
             !place.starts_with("https://"),
             "write `{text}` without https://, and add --skip-check. docs/tls.md has the rest"
         );
-        let place = place.trim_start_matches("http://").trim_end_matches("/metrics").trim_end_matches('/');
+        let place = place
+            .trim_start_matches("http://")
+            .trim_end_matches("/metrics")
+            .trim_end_matches('/');
         let (host, port) = match place.rsplit_once(':') {
-            Some((host, port)) if !host.contains(':') || host.ends_with(']') => {
-                (host, port.parse().ok().filter(|port| *port > 0).with_context(wrong)?)
-            }
+            Some((host, port)) if !host.contains(':') || host.ends_with(']') => (
+                host,
+                port.parse()
+                    .ok()
+                    .filter(|port| *port > 0)
+                    .with_context(wrong)?,
+            ),
             _ => (place, PORT),
         };
-        let is_name = |name: &str| is_host(name) && !name.contains(':') && name.starts_with(char::is_alphanumeric);
+        let is_name = |name: &str| {
+            is_host(name) && !name.contains(':') && name.starts_with(char::is_alphanumeric)
+        };
         let host = match host.trim_matches(['[', ']']).parse::<Ipv6Addr>() {
             Ok(address) => format!("[{address}]"),
             Err(_) => is_name(host).then(|| host.to_owned()).with_context(wrong)?,
         };
         ensure!(name.is_none_or(is_name), wrong());
-        Ok(Typed { name: name.map(str::to_owned), host, port })
+        Ok(Typed {
+            name: name.map(str::to_owned),
+            host,
+            port,
+        })
     }
 
     fn address(&self) -> String {
@@ -76,9 +96,17 @@ impl Typed {
     /// What the person said, what the host says of itself, or its name in the network.
     fn name(&self, own: Option<&str>) -> Result<String> {
         let here = is_this_machine(&self.host).then(hostname);
-        let found = here.as_deref().or(own.filter(|own| is_host(own))).or((!is_ip(&self.host)).then_some(&self.host));
+        let found = here
+            .as_deref()
+            .or(own.filter(|own| is_host(own)))
+            .or((!is_ip(&self.host)).then_some(&self.host));
         let name = self.name.clone().or_else(|| Some(short(found?).to_owned()));
-        name.with_context(|| format!("messages begin with the name of the host, so write it too: NAME={}", self.host))
+        name.with_context(|| {
+            format!(
+                "messages begin with the name of the host, so write it too: NAME={}",
+                self.host
+            )
+        })
     }
 }
 
@@ -103,7 +131,10 @@ pub(super) fn check(texts: &[String], skip_check: bool) -> Result<Vec<Host>> {
             }
         }
         let host = host(typed, page.ok().as_deref())?;
-        match hosts.iter().find(|other| other.name == host.name || network::is_same(&other.address, &address)) {
+        match hosts
+            .iter()
+            .find(|other| other.name == host.name || network::is_same(&other.address, &address))
+        {
             None => hosts.push(host),
             Some(other) if network::is_same(&other.address, &address) => {}
             Some(other) => bail!(
@@ -127,36 +158,69 @@ pub(super) fn if_it_answers(text: &str) -> Option<Host> {
 /// The address of the node_exporter on the host with this address, if it has one.
 pub(super) fn node_exporter(address: &str) -> Option<String> {
     let address = network::with_port(address, NODE_EXPORTER_PORT);
-    let page = network::get(&format!("http://{address}"), "/metrics", &Access::default(), 5).ok()?;
+    let page = network::get(
+        &format!("http://{address}"),
+        "/metrics",
+        &Access::default(),
+        5,
+    )
+    .ok()?;
     page.contains("node_exporter_build_info").then_some(address)
 }
 
 fn host(typed: &Typed, page: Option<&str>) -> Result<Host> {
-    let name = typed.name(page.and_then(|page| labels(page, "node_conformity_info", "hostname").next()))?;
+    let name = typed
+        .name(page.and_then(|page| labels(page, "node_conformity_info", "hostname").next()))?;
     let address = typed.address();
     let node_exporter = page.and_then(|_| node_exporter(&address));
     if let Some(page) = page {
         let roles: Vec<&str> = labels(page, "gjallarhorn_role_active", "role").collect();
-        let roles =
-            if roles.is_empty() { "no role finds anything".into() } else { format!("roles: {}", roles.join(", ")) };
-        print(&format!("{name}: the exporter answers at {address} ({})\n", roles.replace(char::is_control, "")));
+        let roles = if roles.is_empty() {
+            "no role finds anything".into()
+        } else {
+            format!("roles: {}", roles.join(", "))
+        };
+        print(&format!(
+            "{name}: the exporter answers at {address} ({})\n",
+            roles.replace(char::is_control, "")
+        ));
     }
-    Ok(Host { name, address, node_exporter, answers: page.is_some() })
+    Ok(Host {
+        name,
+        address,
+        node_exporter,
+        answers: page.is_some(),
+    })
 }
 
 fn exporter(address: &str) -> Result<String> {
-    let page = network::get(&format!("http://{address}"), "/metrics", &Access::default(), 15)?;
-    ensure!(page.contains("\ngjallarhorn_role_active{"), "another program has this port");
+    let page = network::get(
+        &format!("http://{address}"),
+        "/metrics",
+        &Access::default(),
+        15,
+    )?;
+    ensure!(
+        page.contains("\ngjallarhorn_role_active{"),
+        "another program has this port"
+    );
     Ok(page)
 }
 
 /// The values of a label in the samples of a metric that are 1.
 fn labels<'a>(page: &'a str, metric: &'a str, label: &'a str) -> impl Iterator<Item = &'a str> {
-    let samples =
-        page.lines().filter_map(move |line| line.strip_prefix(metric)?.strip_prefix('{')?.strip_suffix("} 1"));
+    let samples = page.lines().filter_map(move |line| {
+        line.strip_prefix(metric)?
+            .strip_prefix('{')?
+            .strip_suffix("} 1")
+    });
     samples
         .flat_map(|labels| labels.split(','))
-        .filter_map(move |pair| pair.strip_prefix(label)?.strip_prefix("=\"")?.strip_suffix('"'))
+        .filter_map(move |pair| {
+            pair.strip_prefix(label)?
+                .strip_prefix("=\"")?
+                .strip_suffix('"')
+        })
 }
 
 #[cfg(test)]
@@ -171,21 +235,45 @@ mod tests {
             ("http://odin:19134/metrics", Some(""), "odin", "odin:19134"),
             ("nas", Some("odin.lan"), "odin", "nas:19134"),
             ("10.0.0.2", Some("odin"), "odin", "10.0.0.2:19134"),
-            ("pi-2=10.0.0.2", Some("raspberrypi"), "pi-2", "10.0.0.2:19134"),
+            (
+                "pi-2=10.0.0.2",
+                Some("raspberrypi"),
+                "pi-2",
+                "10.0.0.2:19134",
+            ),
             ("odin=fd00::2", None, "odin", "[fd00::2]:19134"),
             ("odin=[fd00::2]:1", None, "odin", "[fd00::2]:1"),
         ] {
             let typed = Typed::read(text).unwrap();
-            assert_eq!((&*typed.name(own).unwrap(), &*typed.address()), (name, address), "{text}");
+            assert_eq!(
+                (&*typed.name(own).unwrap(), &*typed.address()),
+                (name, address),
+                "{text}"
+            );
         }
     }
 
     #[test]
     fn what_is_no_host_is_refused() {
-        for text in
-            ["odin:", "odin:0", "odin:99999", "=odin", "a=", "root@odin", "odin\n- x", "a b", "{{x}}=odin", "..."]
-        {
-            assert!(Typed::read(text).unwrap_err().to_string().contains("is not a host name"), "{text}");
+        for text in [
+            "odin:",
+            "odin:0",
+            "odin:99999",
+            "=odin",
+            "a=",
+            "root@odin",
+            "odin\n- x",
+            "a b",
+            "{{x}}=odin",
+            "...",
+        ] {
+            assert!(
+                Typed::read(text)
+                    .unwrap_err()
+                    .to_string()
+                    .contains("is not a host name"),
+                "{text}"
+            );
         }
         let error = Typed::read("10.0.0.2").unwrap().name(None).unwrap_err();
         assert!(error.to_string().ends_with("NAME=10.0.0.2"), "{error}");

@@ -1,9 +1,12 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
-//! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is missing.
-//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and [`grafana`] plan the files for the
-//!    servers that [`daemon`] finds. What is there already is left alone, so a second run completes a killed one.
-//! 3. [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and [`reload`] tells the services.
+//! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is
+//!    missing.
+//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and
+//!    [`grafana`] plan the files for the servers that [`daemon`] finds. What is there already is
+//!    left alone, so a second run completes a killed one.
+//! 3. [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and
+//!    [`reload`] tells the services.
 //! 4. [`test_alert`] proves the way to the phone, and [`report`] the way from the hosts.
 //!
 //! [`run`] does the last three in turn.
@@ -70,7 +73,12 @@ pub(super) fn undo(config_file: &Path, config: &Config, flags: &SetupOptions) ->
 }
 
 /// Sets it up, or changes its hosts. Without hosts, it only adds what is missing.
-pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
+pub(super) fn set_up(
+    config_file: &Path,
+    old: &Config,
+    options: &Options,
+    flags: &SetupOptions,
+) -> Result<()> {
     let has_service = config_file == DEFAULT_FILE && Unit::find(&[service::UNIT]).is_some();
     ensure!(
         has_service || flags.dry_run,
@@ -87,8 +95,16 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
     let is_first = !record.is_loaded && flags.remove.is_empty();
     let mut hosts = hosts::check(&flags.hosts, flags.skip_check)?;
     // Both machines of a pair monitor each other.
-    let is_named = |host: &Host| hosts.iter().any(|named| network::is_same(&named.address, &host.address));
-    let partner = flags.partner.as_deref().and_then(hosts::if_it_answers).filter(|host| !is_named(host));
+    let is_named = |host: &Host| {
+        hosts
+            .iter()
+            .any(|named| network::is_same(&named.address, &host.address))
+    };
+    let partner = flags
+        .partner
+        .as_deref()
+        .and_then(hosts::if_it_answers)
+        .filter(|host| !is_named(host));
     hosts.extend(partner);
     if is_first && !hosts.iter().any(|host| network::is_local(&host.address)) {
         hosts.extend(hosts::if_it_answers("127.0.0.1"));
@@ -106,24 +122,49 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
     };
     let (prometheus, alertmanager) = (&find(&PROMETHEUS)?, &find(&ALERTMANAGER)?);
     router::connect(&mut new, prometheus, alertmanager)?;
-    let run = Run { config_file, old, new: &new, options, flags, prometheus, alertmanager, hosts: &hosts, is_first };
-    let files = run.plan(&setup, rules, &record).context("no file was changed")?;
+    let run = Run {
+        config_file,
+        old,
+        new: &new,
+        options,
+        flags,
+        prometheus,
+        alertmanager,
+        hosts: &hosts,
+        is_first,
+    };
+    let files = run
+        .plan(&setup, rules, &record)
+        .context("no file was changed")?;
     if files.is_empty() && record.is_loaded && !flags.names_hosts() {
         check::warn_of_services(&new);
         return Ok(());
     }
     let is_applied = run.apply(&files, &mut record);
     if !installed.is_empty() && !matches!(is_applied, Ok(true)) {
-        print(&format!("These packages stay installed: {}\n", installed.join(" ")));
+        print(&format!(
+            "These packages stay installed: {}\n",
+            installed.join(" ")
+        ));
     }
-    if is_applied? { run.prove(&files, &mut record) } else { Ok(()) }
+    if is_applied? {
+        run.prove(&files, &mut record)
+    } else {
+        Ok(())
+    }
 }
 
 /// Keeps a second `setup` out until it is dropped.
 fn lock(config_file: &Path, flags: &SetupOptions) -> Result<Option<fs::File>> {
-    let Some(folder) = config_file.parent().filter(|_| !flags.dry_run) else { return Ok(None) };
-    let opened = fs::create_dir_all(folder).and_then(|()| OpenOptions::new().read(true).open(folder));
+    let Some(folder) = config_file.parent().filter(|_| !flags.dry_run) else {
+        return Ok(None);
+    };
+    let opened =
+        fs::create_dir_all(folder).and_then(|()| OpenOptions::new().read(true).open(folder));
     let opened = opened.with_context(|| format!("open {}", folder.display()))?;
-    opened.try_lock().ok().context("another `setup` is running")?;
+    opened
+        .try_lock()
+        .ok()
+        .context("another `setup` is running")?;
     Ok(Some(opened))
 }

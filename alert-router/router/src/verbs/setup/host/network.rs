@@ -23,7 +23,11 @@ const LIMIT_BYTES: usize = 32 << 20;
 pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Result<String> {
     let secrets: Vec<_> = access.secret_files().collect();
     let credentials = Credentials::read(&secrets, access.extra_root_file.as_deref().as_slice())?;
-    let limits = Settings { body_limit: LIMIT_BYTES, deadline: Duration::from_secs(seconds), ..Settings::default() };
+    let limits = Settings {
+        body_limit: LIMIT_BYTES,
+        deadline: Duration::from_secs(seconds),
+        ..Settings::default()
+    };
     let server = Api::new(url, access, &credentials, limits)?;
     let response = runtime::block_on(async { anyhow::Ok(server.get(path).await) })??;
     if response.status != 200 {
@@ -34,7 +38,8 @@ pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Resul
 
 /// The value of a sample without labels on a page of metrics.
 pub(super) fn sample(page: &str, name: &str) -> Option<f64> {
-    page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
+    page.lines()
+        .find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
 }
 
 /// `HOST:PORT` with another port.
@@ -44,7 +49,11 @@ pub(super) fn with_port(address: &str, port: u16) -> String {
 
 fn resolved(address: &str) -> Vec<IpAddr> {
     let found = gjallarhorn_client::addresses(bare(address), 0);
-    found.into_iter().flatten().map(|found| found.ip()).collect()
+    found
+        .into_iter()
+        .flatten()
+        .map(|found| found.ip())
+        .collect()
 }
 
 /// Whether the host of `HOST:PORT` is known.
@@ -54,7 +63,9 @@ pub(super) fn resolves(address: &str) -> bool {
 
 /// Whether `HOST:PORT` is on this machine.
 pub(super) fn is_local(address: &str) -> bool {
-    resolved(address).into_iter().any(|ip| ip.is_loopback() || UdpSocket::bind((ip, 0)).is_ok())
+    resolved(address)
+        .into_iter()
+        .any(|ip| ip.is_loopback() || UdpSocket::bind((ip, 0)).is_ok())
 }
 
 /// Whether two `HOST:PORT` lead to the same server.
@@ -64,5 +75,7 @@ pub(super) fn is_same(one: &str, other: &str) -> bool {
         resolved(one).iter().any(|ip| others.contains(ip))
     };
     one.rsplit(':').next() == other.rsplit(':').next()
-        && (one.eq_ignore_ascii_case(other) || (is_local(one) && is_local(other)) || share_address())
+        && (one.eq_ignore_ascii_case(other)
+            || (is_local(one) && is_local(other))
+            || share_address())
 }

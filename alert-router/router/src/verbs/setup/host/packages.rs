@@ -29,19 +29,27 @@ impl Missing {
     /// `offers_all`: node_exporter too, which is not needed.
     ///
     /// # Errors
-    /// One of the servers is not a service of this machine, but there is one. Prometheus is too old, or would be.
+    /// One of the servers is not a service of this machine, but there is one. Prometheus is too
+    /// old, or would be.
     pub(super) fn find(config: &Config, offers_all: bool, has_partner: bool) -> Result<Missing> {
         let mut missing = Missing::default();
-        for (program, named) in
-            [(&PROMETHEUS, config.prometheus.as_slice()), (&ALERTMANAGER, &config.alertmanagers[..])]
-        {
+        for (program, named) in [
+            (&PROMETHEUS, config.prometheus.as_slice()),
+            (&ALERTMANAGER, &config.alertmanagers[..]),
+        ] {
             let name = program.name;
-            let is_here = |url: &String| network::address(url).is_some_and(|address| network::is_local(&address));
+            let is_here = |url: &String| {
+                network::address(url).is_some_and(|address| network::is_local(&address))
+            };
             if !named.is_empty() && !named.iter().any(is_here) {
-                bail!("nothing was changed: router.yaml names the {name} of another machine. {BY_HAND}");
+                bail!(
+                    "nothing was changed: router.yaml names the {name} of another machine. {BY_HAND}"
+                );
             }
             match Unit::find(program.units) {
-                Some(unit) if unit.pid.is_some() => missing.stopped.extend(unit.is_disabled().then_some(unit.name)),
+                Some(unit) if unit.pid.is_some() => missing
+                    .stopped
+                    .extend(unit.is_disabled().then_some(unit.name)),
                 Some(unit) => {
                     if let Some(taken) = ports::conflict(program)? {
                         print(&format!(
@@ -60,9 +68,18 @@ impl Missing {
                 missing.packages.join(" and ")
             );
         }
-        refuse(if missing.has_prometheus() { old_package() } else { old_service(config) })?;
-        missing.stopped.extend(Unit::find(&[service::UNIT]).filter(|unit| unit.is_disabled()).map(|unit| unit.name));
-        if offers_all && has_apt && Unit::find(NODE_EXPORTER_UNITS).is_none() && !answers(9100, "/") {
+        refuse(if missing.has_prometheus() {
+            old_package()
+        } else {
+            old_service(config)
+        })?;
+        missing.stopped.extend(
+            Unit::find(&[service::UNIT])
+                .filter(|unit| unit.is_disabled())
+                .map(|unit| unit.name),
+        );
+        if offers_all && has_apt && Unit::find(NODE_EXPORTER_UNITS).is_none() && !answers(9100, "/")
+        {
             missing.add(NODE_EXPORTER, 9100);
         }
         Ok(missing)
@@ -83,9 +100,15 @@ impl Missing {
     /// # Errors
     /// The person declines what is needed, or a command fails.
     pub(super) fn provide(&self, flags: &SetupOptions) -> Result<&[&'static str]> {
-        let install = (!self.packages.is_empty()).then(|| format!("install {} with apt", self.packages.join(", ")));
-        let start = (!self.stopped.is_empty()).then(|| format!("enable and start {}", self.stopped.join(", ")));
-        let what = install.into_iter().chain(start).collect::<Vec<_>>().join(", and ");
+        let install = (!self.packages.is_empty())
+            .then(|| format!("install {} with apt", self.packages.join(", ")));
+        let start = (!self.stopped.is_empty())
+            .then(|| format!("enable and start {}", self.stopped.join(", ")));
+        let what = install
+            .into_iter()
+            .chain(start)
+            .collect::<Vec<_>>()
+            .join(", and ");
         if what.is_empty() {
             return Ok(&[]);
         } else if flags.dry_run {
@@ -95,10 +118,15 @@ impl Missing {
             if self.stopped.is_empty() && self.packages == [NODE_EXPORTER] {
                 return Ok(&[]);
             }
-            bail!("nothing was changed. It needs a running Prometheus and Alertmanager on this machine");
+            bail!(
+                "nothing was changed. It needs a running Prometheus and Alertmanager on this machine"
+            );
         }
         if !self.packages.is_empty() {
-            print(&format!("Installing {}. This takes a minute or two.\n", self.packages.join(", ")));
+            print(&format!(
+                "Installing {}. This takes a minute or two.\n",
+                self.packages.join(", ")
+            ));
             // A third party's source that is out of order does not matter.
             let _ = run(600, &["apt-get", "update"]);
             // A new machine has had no package lists until now.
@@ -108,16 +136,38 @@ impl Missing {
                 first_files::before_install(package)?;
             }
             // What they recommend includes ipmitool, whose service fails on a machine without IPMI.
-            let options =
-                ["-o", "DPkg::Lock::Timeout=300", "-o", "DPkg::Options::=--force-confold", "--no-install-recommends"];
-            run(3600, &[&["apt-get", "install", "--yes"], &options[..], &self.packages].concat())?;
+            let options = [
+                "-o",
+                "DPkg::Lock::Timeout=300",
+                "-o",
+                "DPkg::Options::=--force-confold",
+                "--no-install-recommends",
+            ];
+            run(
+                3600,
+                &[
+                    &["apt-get", "install", "--yes"],
+                    &options[..],
+                    &self.packages,
+                ]
+                .concat(),
+            )?;
         }
         // systemd refuses to start a service that has just failed too often.
-        self.stopped.iter().for_each(|unit| drop(systemctl(&["reset-failed", unit])));
+        self.stopped
+            .iter()
+            .for_each(|unit| drop(systemctl(&["reset-failed", unit])));
         let units = self.packages.iter().chain(&self.stopped).copied();
-        systemctl(&["enable", "--now"].into_iter().chain(units).collect::<Vec<_>>())?;
+        systemctl(
+            &["enable", "--now"]
+                .into_iter()
+                .chain(units)
+                .collect::<Vec<_>>(),
+        )?;
         // It is scraped only if it answers.
-        until(60, || (!self.packages.contains(&NODE_EXPORTER) || answers(9100, "/")).then_some(()));
+        until(60, || {
+            (!self.packages.contains(&NODE_EXPORTER) || answers(9100, "/")).then_some(())
+        });
         Ok(&self.packages)
     }
 }
@@ -128,8 +178,15 @@ fn refuse(too_old: Option<String>) -> Result<()> {
 
 /// Why the Prometheus that apt would install is too old.
 fn old_package() -> Option<String> {
-    let text = run(60, &["apt-cache", "show", "--no-all-versions", PROMETHEUS.package]).ok()?;
-    let why = too_old(text.lines().find_map(|line| line.strip_prefix("Version: "))?)?;
+    let text = run(
+        60,
+        &["apt-cache", "show", "--no-all-versions", PROMETHEUS.package],
+    )
+    .ok()?;
+    let why = too_old(
+        text.lines()
+            .find_map(|line| line.strip_prefix("Version: "))?,
+    )?;
     Some(format!("This system's package of {why}"))
 }
 
@@ -138,14 +195,30 @@ fn old_service(config: &Config) -> Option<String> {
     let daemon = Daemon::find(&PROMETHEUS, config);
     if daemon.unit.pid.is_some() {
         let build: BuildInfo = daemon.json(BUILD_INFO).ok()?;
-        return if build.lacks_version() { too_old_by(&daemon.get(FORMAT_QUERY).err()?) } else { build.too_old() };
+        return if build.lacks_version() {
+            too_old_by(&daemon.get(FORMAT_QUERY).err()?)
+        } else {
+            build.too_old()
+        };
     }
     let start = daemon.unit.property("ExecStart")?;
-    let program =
-        start.split(' ').find_map(|word| word.strip_prefix("path=")).filter(|path| path.ends_with("/prometheus"))?;
-    too_old(run(20, &[program, "--version"]).ok()?.strip_prefix("prometheus, version ")?)
+    let program = start
+        .split(' ')
+        .find_map(|word| word.strip_prefix("path="))
+        .filter(|path| path.ends_with("/prometheus"))?;
+    too_old(
+        run(20, &[program, "--version"])
+            .ok()?
+            .strip_prefix("prometheus, version ")?,
+    )
 }
 
 fn answers(port: u16, path: &str) -> bool {
-    network::get(&format!("http://127.0.0.1:{port}"), path, &Access::default(), 5).is_ok()
+    network::get(
+        &format!("http://127.0.0.1:{port}"),
+        path,
+        &Access::default(),
+        5,
+    )
+    .is_ok()
 }

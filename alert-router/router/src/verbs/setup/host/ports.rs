@@ -21,11 +21,15 @@ pub(super) const PAIR: &str = "The machines of a pair reach each other's Prometh
 /// # Errors
 /// Its port is in use, and it can have no other.
 pub(super) fn choose(program: &Program, has_partner: bool) -> Result<u16> {
-    let Some(taken) = conflict(program)? else { return Ok(program.port) };
+    let Some(taken) = conflict(program)? else {
+        return Ok(program.port);
+    };
     if program.port != PROMETHEUS.port || is_taken(SPARE) {
         bail!("nothing was changed: {taken}. Give that program another port, and run this again");
     } else if has_partner {
-        bail!("nothing was changed: {taken}. {PAIR}, so give that program another port, and run this again");
+        bail!(
+            "nothing was changed: {taken}. {PAIR}, so give that program another port, and run this again"
+        );
     }
     print(&format!("Prometheus gets port {SPARE}, because {taken}.\n"));
     Ok(SPARE)
@@ -40,9 +44,17 @@ pub(super) fn conflict(program: &Program) -> Result<Option<String>> {
     if !is_taken(port) {
         return Ok(None);
     }
-    let taken = format!("port {port} is in use by {}", owner(port).as_deref().unwrap_or("another program"));
+    let taken = format!(
+        "port {port} is in use by {}",
+        owner(port).as_deref().unwrap_or("another program")
+    );
     // Cockpit answers every path with its login page.
-    let health = network::get(&format!("http://127.0.0.1:{port}"), "/-/healthy", &Access::default(), 5);
+    let health = network::get(
+        &format!("http://127.0.0.1:{port}"),
+        "/-/healthy",
+        &Access::default(),
+        5,
+    );
     if health.is_ok_and(|page| page.starts_with(name) || page.trim() == "OK") {
         bail!(
             "nothing was changed: {taken}. If that is a {name} in a container, its files are not known here. {BY_HAND}"
@@ -58,11 +70,20 @@ fn is_taken(port: u16) -> bool {
 /// The socket unit that listens on a port, or else the process.
 fn owner(port: u16) -> Option<String> {
     let port = format!(":{port}");
-    for line in systemctl(&["list-sockets", "--no-legend", "--full"]).unwrap_or_default().lines() {
+    for line in systemctl(&["list-sockets", "--no-legend", "--full"])
+        .unwrap_or_default()
+        .lines()
+    {
         let mut words = line.split_whitespace();
         if words.next().is_some_and(|address| address.ends_with(&port)) {
             return words.next().map(str::to_owned);
         }
     }
-    Some(run(10, &["ss", "-Hltnp", "sport", "=", &port]).ok()?.split('"').nth(1)?.replace(char::is_control, ""))
+    Some(
+        run(10, &["ss", "-Hltnp", "sport", "=", &port])
+            .ok()?
+            .split('"')
+            .nth(1)?
+            .replace(char::is_control, ""),
+    )
 }

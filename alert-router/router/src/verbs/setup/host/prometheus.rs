@@ -1,4 +1,5 @@
-//! What is added to `prometheus.yml`: the rules, a job for each list of targets, and the Alertmanager.
+//! What is added to `prometheus.yml`: the rules, a job for each list of targets, and the
+//! Alertmanager.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -68,39 +69,68 @@ pub(super) struct Configuration<'a> {
 
 impl<'a> Configuration<'a> {
     pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
-        let file =
-            daemon.configuration(Reader::Prometheus, "loads the rules, scrapes the hosts, sends to Alertmanager")?;
+        let file = daemon.configuration(
+            Reader::Prometheus,
+            "loads the rules, scrapes the hosts, sends to Alertmanager",
+        )?;
         let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
-        Ok(Configuration { daemon, file, tree, has_password: false })
+        Ok(Configuration {
+            daemon,
+            file,
+            tree,
+            has_password: false,
+        })
     }
 
     /// Nothing if it is not installed yet.
     fn ask(&self, path: &str) -> Result<Data> {
-        Ok(if self.daemon.unit.pid.is_some() { self.daemon.json::<Answer>(path)?.data } else { Data::default() })
+        Ok(if self.daemon.unit.pid.is_some() {
+            self.daemon.json::<Answer>(path)?.data
+        } else {
+            Data::default()
+        })
     }
 
     fn jobs(&self) -> impl Iterator<Item = (&str, &Value)> {
-        items(&self.tree["scrape_configs"]).iter().filter_map(|job| Some((job["job_name"].as_str()?, job)))
+        items(&self.tree["scrape_configs"])
+            .iter()
+            .filter_map(|job| Some((job["job_name"].as_str()?, job)))
     }
 
     /// The job that reads a list, whatever a person has renamed it to.
     fn job_of(&self, list: &List) -> Option<&str> {
-        let reads = |source: &Value| texts(&source["files"]).any(|file| self.daemon.beside(file) == list.path);
-        self.jobs().find(|(_, job)| items(&job["file_sd_configs"]).iter().any(reads)).map(|(name, _)| name)
+        let reads = |source: &Value| {
+            texts(&source["files"]).any(|file| self.daemon.beside(file) == list.path)
+        };
+        self.jobs()
+            .find(|(_, job)| items(&job["file_sd_configs"]).iter().any(reads))
+            .map(|(name, _)| name)
     }
 
-    /// The job and address of everything that the other jobs scrape. The file has what Prometheus lists only some seconds after a start.
+    /// The job and address of everything that the other jobs scrape. The file has what Prometheus
+    /// lists only some seconds after a start.
     pub(super) fn foreign_targets(&self, own: &Targets) -> Result<Vec<(String, String)>> {
-        let active = self.ask("/api/v1/targets?state=active")?.active_targets.into_iter();
-        let mut all: Vec<_> =
-            active.filter_map(|one| Some((one.scrape_pool, network::address(&one.scrape_url)?))).collect();
+        let active = self
+            .ask("/api/v1/targets?state=active")?
+            .active_targets
+            .into_iter();
+        let mut all: Vec<_> = active
+            .filter_map(|one| Some((one.scrape_pool, network::address(&one.scrape_url)?)))
+            .collect();
         for (name, job) in self.jobs() {
             // Other relabelling may make the targets those of a probe.
-            if !items(&job["relabel_configs"]).iter().any(|rule| rule["target_label"] == "__address__") {
+            if !items(&job["relabel_configs"])
+                .iter()
+                .any(|rule| rule["target_label"] == "__address__")
+            {
                 all.extend(static_targets(job).map(|target| (name.to_owned(), target.to_owned())));
             }
         }
-        let own: Vec<&str> = own.lists().into_iter().filter_map(|list| self.job_of(list)).collect();
+        let own: Vec<&str> = own
+            .lists()
+            .into_iter()
+            .filter_map(|list| self.job_of(list))
+            .collect();
         all.retain(|(job, _)| !own.contains(&job.as_str()));
         Ok(all)
     }
@@ -110,7 +140,10 @@ impl<'a> Configuration<'a> {
         let is_in = |file: &str, folder: &str| Path::new(file).parent() == Some(Path::new(folder));
         let groups = self.ask("/api/v1/rules?exclude_alerts=true")?.groups;
         let is_copy = |file: &str| !is_in(file, FOLDER) && !is_in(file, PACKAGED);
-        if let Some(copy) = groups.iter().find(|group| group.name == "gjallarhorn-watching" && is_copy(&group.file)) {
+        if let Some(copy) = groups
+            .iter()
+            .find(|group| group.name == "gjallarhorn-watching" && is_copy(&group.file))
+        {
             bail!(
                 "Prometheus has a copy of Gjallarhorn's rules, such as {}, so every alert would come twice. Remove it from \
                  `rule_files`, reload Prometheus, and run this again. Thresholds of your own go into {}",
@@ -121,11 +154,21 @@ impl<'a> Configuration<'a> {
         let files: Vec<&str> = texts(&self.tree["rule_files"]).collect();
         if !files.iter().any(|file| is_in(file, FOLDER)) {
             let why = format!("the alert rules. Change them in {}", alerts::SETTINGS);
-            self.file.edit(Edit::new(Action::Append, "rule_files", format!("{FOLDER}/*.yaml"), &why))?;
+            self.file.edit(Edit::new(
+                Action::Append,
+                "rule_files",
+                format!("{FOLDER}/*.yaml"),
+                &why,
+            ))?;
         }
         let mut packaged = files.iter().filter(|file| is_in(file, PACKAGED));
         packaged.try_for_each(|file| {
-            self.file.edit(Edit::new(Action::Remove, "rule_files", quoted(file), "put back by --undo"))
+            self.file.edit(Edit::new(
+                Action::Remove,
+                "rule_files",
+                quoted(file),
+                "put back by --undo",
+            ))
         })
     }
 
@@ -136,52 +179,93 @@ impl<'a> Configuration<'a> {
 
     /// Adds the job of a list. The label `job` is in the list, so the name only has to be free.
     pub(super) fn scrape(&mut self, list: &List, foreign: &[(String, String)]) -> Result<()> {
-        let is_taken = self.jobs().any(|(name, _)| name == list.job) || foreign.iter().any(|(job, _)| job == list.job);
+        let is_taken = self.jobs().any(|(name, _)| name == list.job)
+            || foreign.iter().any(|(job, _)| job == list.job);
         let name = format!("{}{}", list.job, if is_taken { "-setup" } else { "" });
-        let interval = self.tree["global"]["scrape_interval"].as_str().unwrap_or("1m");
+        let interval = self.tree["global"]["scrape_interval"]
+            .as_str()
+            .unwrap_or("1m");
         let is_often = matches!(interval, "1m" | "2m")
             || interval
                 .strip_suffix('s')
                 .and_then(|number| number.parse().ok())
                 .is_some_and(|seconds: u32| seconds <= 120);
         // The rules need a sample every two minutes.
-        let interval = if is_often { "" } else { "\nscrape_interval: 1m" };
-        let password = if list.job == ALERTMANAGERS { self.password() } else { String::new() };
+        let interval = if is_often {
+            ""
+        } else {
+            "\nscrape_interval: 1m"
+        };
+        let password = if list.job == ALERTMANAGERS {
+            self.password()
+        } else {
+            String::new()
+        };
         let job = format!(
             "job_name: {name}{interval}{password}\nfile_sd_configs:\n  - files: [{}]",
             quoted(&list.path.display().to_string())
         );
-        self.file.edit(Edit::new(Action::Append, "scrape_configs", job, list.about).known_by("job_name"))
+        self.file
+            .edit(Edit::new(Action::Append, "scrape_configs", job, list.about).known_by("job_name"))
     }
 
     /// Whether it sends its alerts to the Alertmanager at `HOST:PORT`.
     pub(super) fn sends_to(&self, address: &str) -> bool {
         let written = items(&self.tree["alerting"]["alertmanagers"]);
-        let mut known: Vec<String> = written.iter().flat_map(static_targets).map(str::to_owned).collect();
+        let mut known: Vec<String> = written
+            .iter()
+            .flat_map(static_targets)
+            .map(str::to_owned)
+            .collect();
         if written.iter().any(|one| one["static_configs"].is_null()) {
             // It lists those that it discovers only some seconds after a start or a reload.
             let active = until(DISCOVERY, || {
-                Some(self.ask("/api/v1/alertmanagers").ok()?.active_alertmanagers).filter(|all| !all.is_empty())
+                Some(self.ask("/api/v1/alertmanagers").ok()?.active_alertmanagers)
+                    .filter(|all| !all.is_empty())
             });
-            known.extend(active.iter().flatten().filter_map(|one| network::address(one.get("url")?)));
+            known.extend(
+                active
+                    .iter()
+                    .flatten()
+                    .filter_map(|one| network::address(one.get("url")?)),
+            );
         }
         known.iter().any(|known| network::is_same(known, address))
     }
 
     /// Makes it send them there too. `path` is what precedes the paths of that API.
     pub(super) fn send_to(&mut self, address: &str, path: &str, why: &str) -> Result<()> {
-        let prefix = if path.is_empty() { String::new() } else { format!("\npath_prefix: {}", quoted(path)) };
-        let item = format!("static_configs:\n  - targets: [{}]{prefix}{}", quoted(address), self.password());
-        self.file.edit(Edit::new(Action::Append, "alerting.alertmanagers", item, why))
+        let prefix = if path.is_empty() {
+            String::new()
+        } else {
+            format!("\npath_prefix: {}", quoted(path))
+        };
+        let item = format!(
+            "static_configs:\n  - targets: [{}]{prefix}{}",
+            quoted(address),
+            self.password()
+        );
+        self.file.edit(Edit::new(
+            Action::Append,
+            "alerting.alertmanagers",
+            item,
+            why,
+        ))
     }
 
-    /// Gives the password of the pair to the Alertmanagers at these addresses: to those in the file, and to those that are added.
+    /// Gives the password of the pair to the Alertmanagers at these addresses: to those in the
+    /// file, and to those that are added.
     ///
     /// # Errors
-    /// An item of the file has one of them together with another server, which must not get the password.
+    /// An item of the file has one of them together with another server, which must not get the
+    /// password.
     pub(super) fn use_password(&mut self, addresses: [&str; 2]) -> Result<()> {
         self.has_password = true;
-        let is_of_pair = |target: &str| addresses.iter().any(|address| network::is_same(address, target));
+        let is_of_pair = |target: &str| {
+            addresses
+                .iter()
+                .any(|address| network::is_same(address, target))
+        };
         for item in items(&self.tree["alerting"]["alertmanagers"]) {
             if !static_targets(item).any(is_of_pair) || !item["basic_auth"].is_null() {
                 continue;
@@ -199,21 +283,41 @@ impl<'a> Configuration<'a> {
                 new,
                 "with the password of the pair",
             ))?;
-            self.file.edit(Edit::new(Action::Remove, "alerting.alertmanagers", old, "put back by --undo"))?;
+            self.file.edit(Edit::new(
+                Action::Remove,
+                "alerting.alertmanagers",
+                old,
+                "put back by --undo",
+            ))?;
         }
         Ok(())
     }
 
     /// A further line of an item that leads to an Alertmanager; empty without a password.
     fn password(&self) -> String {
-        let file = quoted(&self.daemon.beside(pair_secrets::TOKEN).display().to_string());
-        let line = format!("\nbasic_auth: {{username: {}, password_file: {file}}}", pair_secrets::USER);
-        if self.has_password { line } else { String::new() }
+        let file = quoted(
+            &self
+                .daemon
+                .beside(pair_secrets::TOKEN)
+                .display()
+                .to_string(),
+        );
+        let line = format!(
+            "\nbasic_auth: {{username: {}, password_file: {file}}}",
+            pair_secrets::USER
+        );
+        if self.has_password {
+            line
+        } else {
+            String::new()
+        }
     }
 }
 
 fn static_targets(section: &Value) -> impl Iterator<Item = &str> {
-    items(&section["static_configs"]).iter().flat_map(|group| texts(&group["targets"]))
+    items(&section["static_configs"])
+        .iter()
+        .flat_map(|group| texts(&group["targets"]))
 }
 
 /// The rule files for the settings in this file.
@@ -227,5 +331,8 @@ pub(super) fn rules(settings: &Path) -> Result<Vec<File>> {
             Some(rules.text),
         )
     };
-    alerts::rule_files(settings)?.into_iter().map(file).collect()
+    alerts::rule_files(settings)?
+        .into_iter()
+        .map(file)
+        .collect()
 }

@@ -29,7 +29,9 @@ impl Services<'_> {
     fn reload(self, reader: Reader) -> Result<()> {
         match reader {
             Reader::Systemd => systemctl(&["daemon-reload"]).map(drop),
-            Reader::Router if self.config_file == DEFAULT_FILE && Unit::find(&[service::UNIT]).is_some() => {
+            Reader::Router
+                if self.config_file == DEFAULT_FILE && Unit::find(&[service::UNIT]).is_some() =>
+            {
                 service::restart(&files::config(self.config_file)?)
             }
             Reader::PrometheusFlags => self.restart_daemon(&PROMETHEUS),
@@ -47,7 +49,9 @@ impl Services<'_> {
     }
 
     fn restart_daemon(self, program: &'static Program) -> Result<()> {
-        let Some(Unit { name, .. }) = Unit::find(program.units) else { return Ok(()) };
+        let Some(Unit { name, .. }) = Unit::find(program.units) else {
+            return Ok(());
+        };
         system::restart(name)?;
         Daemon::ready(program, &files::config(self.config_file)?)
             .map(|_| print(&format!("{} was restarted\n", program.name)))

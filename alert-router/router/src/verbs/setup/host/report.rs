@@ -26,25 +26,42 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
     let mut targets = Vec::new();
     let problem = |targets: &[Target], host: &Host| {
         let is_host = |target: &&Target| {
-            network::address(&target.scrape_url).is_some_and(|one| network::is_same(&one, &host.address))
+            network::address(&target.scrape_url)
+                .is_some_and(|one| network::is_same(&one, &host.address))
         };
         match targets.iter().find(is_host) {
             Some(target) if target.health == "up" => None,
-            Some(target) if target.health == "down" => Some((true, target.last_error.replace(char::is_control, ""))),
+            Some(target) if target.health == "down" => {
+                Some((true, target.last_error.replace(char::is_control, "")))
+            }
             _ => Some((false, format!("it has not tried. {}", prometheus.log()))),
         }
     };
     until(FIRST_SCRAPE, || {
-        targets = prometheus.json::<Answer>("/api/v1/targets?state=active").ok()?.data.active_targets;
-        hosts.iter().all(|host| problem(&targets, host).is_none_or(|(is_final, _)| is_final)).then_some(())
+        targets = prometheus
+            .json::<Answer>("/api/v1/targets?state=active")
+            .ok()?
+            .data
+            .active_targets;
+        hosts
+            .iter()
+            .all(|host| problem(&targets, host).is_none_or(|(is_final, _)| is_final))
+            .then_some(())
     });
-    if let Some((host, (_, why))) = hosts.iter().find_map(|host| Some((host, problem(&targets, host)?))) {
+    if let Some((host, (_, why))) = hosts
+        .iter()
+        .find_map(|host| Some((host, problem(&targets, host)?)))
+    {
         bail!("Prometheus does not scrape {}: {why}", host.name);
     }
     if !hosts.is_empty() {
         print(&format!(
             "\nPrometheus scrapes {}.\n",
-            hosts.iter().map(|host| host.name.as_str()).collect::<Vec<_>>().join(", ")
+            hosts
+                .iter()
+                .map(|host| host.name.as_str())
+                .collect::<Vec<_>>()
+                .join(", ")
         ));
     }
     Ok(())
@@ -53,10 +70,17 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
 /// What to do on the second machine of a pair.
 pub(super) fn second_machine(standby: &Other, targets: &Targets) -> String {
     let (own, other) = (hostname(), &standby.name);
-    let hosts = targets.hosts().filter(|(name, _)| *name != own && name != other).map(|(name, address)| {
-        let address = address.trim_end_matches(":19134");
-        if short(address) == name && !is_ip(address) { format!(" {address}") } else { format!(" {name}={address}") }
-    });
+    let hosts = targets
+        .hosts()
+        .filter(|(name, _)| *name != own && name != other)
+        .map(|(name, address)| {
+            let address = address.trim_end_matches(":19134");
+            if short(address) == name && !is_ip(address) {
+                format!(" {address}")
+            } else {
+                format!(" {name}={address}")
+            }
+        });
     format!(
         "\nThis machine is ready. Unless {other} is set up already, do that within five minutes, or its router is reported as down. There, \
          with the same target for alerts:\n\n    sudo gjallarhorn-router setup{} --partner {own} --standby\n",
@@ -67,18 +91,47 @@ pub(super) fn second_machine(standby: &Other, targets: &Targets) -> String {
 /// Where the pages are, and the commands that follow.
 pub(super) fn next_steps(config: &Config) -> String {
     let mut rows = Vec::new();
-    if let Some(url) = config.external_url.as_deref().map(|url| url.trim_end_matches('/')) {
-        rows.extend([("What is wrong now", format!("{url}/")), ("For a display on the wall", format!("{url}/wall"))]);
+    if let Some(url) = config
+        .external_url
+        .as_deref()
+        .map(|url| url.trim_end_matches('/'))
+    {
+        rows.extend([
+            ("What is wrong now", format!("{url}/")),
+            ("For a display on the wall", format!("{url}/wall")),
+        ]);
     }
     rows.extend([
-        ("Add a host", "sudo gjallarhorn-router setup HOST".to_owned()),
-        ("Remove one", "sudo gjallarhorn-router setup --remove HOST".to_owned()),
+        (
+            "Add a host",
+            "sudo gjallarhorn-router setup HOST".to_owned(),
+        ),
+        (
+            "Remove one",
+            "sudo gjallarhorn-router setup --remove HOST".to_owned(),
+        ),
         ("More targets", "sudo gjallarhorn-router setup".to_owned()),
         ("Thresholds, alerts on or off", SETTINGS.to_owned()),
-        ("Hosts and open alerts", "sudo gjallarhorn-router status".to_owned()),
-        ("Check everything", "sudo gjallarhorn-router check".to_owned()),
+        (
+            "Hosts and open alerts",
+            "sudo gjallarhorn-router status".to_owned(),
+        ),
+        (
+            "Check everything",
+            "sudo gjallarhorn-router check".to_owned(),
+        ),
     ]);
-    let rows: String = rows.iter().map(|(what, how)| format!("  {what:30}{how}\n")).collect();
+    let rows: String = rows
+        .iter()
+        .map(|(what, how)| format!("  {what:30}{how}\n"))
+        .collect();
     let alone = "\nIf this machine fails, nobody is told. `setup` without hosts asks for a heartbeat service, which would tell you.\n";
-    format!("\n{rows}{}", if config.heartbeat.is_none() && config.partner.is_none() { alone } else { "" })
+    format!(
+        "\n{rows}{}",
+        if config.heartbeat.is_none() && config.partner.is_none() {
+            alone
+        } else {
+            ""
+        }
+    )
 }

@@ -18,14 +18,28 @@ use crate::verbs::receiver;
 use crate::verbs::setup::{files, first_target, partner, questions, reactions};
 use crate::verbs::system::hostname;
 
-/// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or two minutes.
+/// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or
+/// two minutes.
 const WATCHDOG_AFTER: u64 = 5 * 60;
 
 /// The new configuration, and its new secrets. Asks only if there is no target at all.
-pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<(Config, Setup)> {
+pub(super) fn ask(
+    path: &Path,
+    old: &Config,
+    options: &Options,
+    flags: &SetupOptions,
+) -> Result<(Config, Setup)> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) =
-        (old.clone(), Setup { asks: false, secrets: Vec::new(), folder, typed: None, adds_reactions: false });
+    let (mut new, mut setup) = (
+        old.clone(),
+        Setup {
+            asks: false,
+            secrets: Vec::new(),
+            folder,
+            typed: None,
+            adds_reactions: false,
+        },
+    );
     new.set_up_targets(&flags.target_flags(), &mut setup)?;
     if new.remote_targets().next().is_none() && !flags.yes {
         first_target::ask_until_set(&mut new, &mut setup)?;
@@ -34,13 +48,22 @@ pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOpt
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
     partner::set(&mut new, &mut setup, flags)?;
     questions::listen(&mut new, &setup, options, flags)?;
-    // The buttons of a message and the wall are used from other machines. With an `external_url`, there may be a proxy for that.
-    if options.listen.is_empty() && !is_open(old) && (old.external_url.is_none() || flags.partner.is_some()) {
-        let port = new.listen.first().and_then(|address| address.rsplit(':').next()).unwrap_or("19193");
+    // The buttons of a message and the wall are used from other machines. With an `external_url`,
+    // there may be a proxy for that.
+    if options.listen.is_empty()
+        && !is_open(old)
+        && (old.external_url.is_none() || flags.partner.is_some())
+    {
+        let port = new
+            .listen
+            .first()
+            .and_then(|address| address.rsplit(':').next())
+            .unwrap_or("19193");
         new.listen = vec![format!(":{port}")];
     }
     if new.external_url.is_none() && is_open(&new) {
-        new.external_url = Some(receiver::url(&new).replace("//127.0.0.1:", &format!("//{}:", hostname())));
+        new.external_url =
+            Some(receiver::url(&new).replace("//127.0.0.1:", &format!("//{}:", hostname())));
     }
     if is_reachable(&new) && !is_reachable(old) {
         new.login.get_or_insert(true);
@@ -52,25 +75,47 @@ pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOpt
 }
 
 /// Tells the router where the servers are, and what to expect of them.
-pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &Daemon) -> Result<()> {
+pub(super) fn connect(
+    config: &mut Config,
+    prometheus: &Daemon,
+    alertmanager: &Daemon,
+) -> Result<()> {
     if alertmanager::Configuration::read(alertmanager)?.will_repeat_watchdog() {
-        config.timing.watchdog_after.get_or_insert(Span::seconds(WATCHDOG_AFTER));
-        config.senders.entry(DEFAULT_SENDER.into()).or_insert(Sender { expect_rules: true, ..Sender::default() });
+        config
+            .timing
+            .watchdog_after
+            .get_or_insert(Span::seconds(WATCHDOG_AFTER));
+        config
+            .senders
+            .entry(DEFAULT_SENDER.into())
+            .or_insert(Sender {
+                expect_rules: true,
+                ..Sender::default()
+            });
     }
     config.prometheus = Some(prometheus.url.clone());
     let is_other_name = |url: &String| {
         *url != alertmanager.url
-            && network::address(url).is_some_and(|one| network::is_same(&one, &alertmanager.address()))
+            && network::address(url)
+                .is_some_and(|one| network::is_same(&one, &alertmanager.address()))
     };
     config.alertmanagers.retain(|url| !is_other_name(url));
     if !config.alertmanagers.contains(&alertmanager.url) {
         config.alertmanagers.insert(0, alertmanager.url.clone());
     }
     let is_named = |address: &String| {
-        config.alertmanagers.iter().filter_map(|url| network::address(url)).any(|one| network::is_same(&one, address))
+        config
+            .alertmanagers
+            .iter()
+            .filter_map(|url| network::address(url))
+            .any(|one| network::is_same(&one, address))
     };
-    let other = Other::of(config).map(|other| other.address(ALERTMANAGER.port)).filter(|address| !is_named(address));
-    config.alertmanagers.extend(other.map(|address| format!("http://{address}")));
+    let other = Other::of(config)
+        .map(|other| other.address(ALERTMANAGER.port))
+        .filter(|address| !is_named(address));
+    config
+        .alertmanagers
+        .extend(other.map(|address| format!("http://{address}")));
     if Other::of(config).is_some() && config.alertmanager_access == Access::default() {
         config.alertmanager_access = pair_secrets::access(config);
     }
@@ -78,11 +123,25 @@ pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &D
 }
 
 /// The router's files, and the token that Alertmanager needs.
-pub(super) fn files(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<File>, Secret)> {
+pub(super) fn files(
+    path: &Path,
+    old: &Config,
+    new: &Config,
+    setup: &Setup,
+) -> Result<(Vec<File>, Secret)> {
     let (changes, edited) = files::changes(path, old, new, setup)?;
     files::left_to_person(path, &edited)?;
-    let token_file = new.endpoint.bearer_token_files.first().context("the router has no token")?;
-    let planned = changes.iter().find(|file| file.path == Path::new(&token_file.to_string()));
+    let token_file = new
+        .endpoint
+        .bearer_token_files
+        .first()
+        .context("the router has no token")?;
+    let planned = changes
+        .iter()
+        .find(|file| file.path == Path::new(&token_file.to_string()));
     let token = planned.map(|file| Secret::new(file.text().trim_end().to_owned()));
-    Ok((changes, token.map_or_else(|| token_file.read(&environment), Ok)?))
+    Ok((
+        changes,
+        token.map_or_else(|| token_file.read(&environment), Ok)?,
+    ))
 }

@@ -45,7 +45,12 @@ pub(super) struct Run<'a> {
 
 impl Run<'_> {
     /// The files that are not as they should be, in the order of writing.
-    pub(super) fn plan(self, setup: &Setup, rules: Vec<File>, record: &Record) -> Result<Vec<File>> {
+    pub(super) fn plan(
+        self,
+        setup: &Setup,
+        rules: Vec<File>,
+        record: &Record,
+    ) -> Result<Vec<File>> {
         let (mut files, token) = router::files(self.config_file, self.old, self.new, setup)?;
         let router = &local::address(self.new);
         let mut scraping = prometheus::Configuration::read(self.prometheus)?;
@@ -56,21 +61,35 @@ impl Run<'_> {
         self.hosts.iter().for_each(|host| targets.add(host));
         targets.add_servers(
             router,
-            [("prometheus", self.prometheus), ("alertmanager", self.alertmanager)],
+            [
+                ("prometheus", self.prometheus),
+                ("alertmanager", self.alertmanager),
+            ],
             self.is_first,
         );
         let other = Other::of(self.new);
         other.iter().for_each(|other| targets.add_other(other));
-        self.flags.remove.iter().try_for_each(|host| targets.remove(host))?;
+        self.flags
+            .remove
+            .iter()
+            .try_for_each(|host| targets.remove(host))?;
         if pair_secrets::is_used(&self.new.alertmanager_access) {
             targets.use_password();
-            let partner = other.as_ref().map(|other| other.address(ALERTMANAGER.port)).unwrap_or_default();
+            let partner = other
+                .as_ref()
+                .map(|other| other.address(ALERTMANAGER.port))
+                .unwrap_or_default();
             scraping.use_password([&self.alertmanager.address(), &partner])?;
-            files.extend(pair_secrets::passwords(self.prometheus, self.alertmanager, token.reveal())?);
+            files.extend(pair_secrets::passwords(
+                self.prometheus,
+                self.alertmanager,
+                token.reveal(),
+            )?);
         }
 
         let web = WebConfig::find(self.options.web_config.as_deref())?;
-        let is_wired = routing.has_receiver() && (targets.router.is_empty() || scraping.scrapes(&targets.router));
+        let is_wired = routing.has_receiver()
+            && (targets.router.is_empty() || scraping.scrapes(&targets.router));
         if !is_wired && web.is_some_and(|web| web.certificate().is_some() || web.has_users()) {
             bail!(
                 "the router has TLS or users in web.yaml, which `setup` cannot give to Prometheus and Alertmanager. {BY_HAND}"
@@ -83,39 +102,69 @@ impl Run<'_> {
             if !scraping.scrapes(list) && !list.is_empty() {
                 scraping.scrape(list, &targets.foreign)?;
             }
-            files.extend((!list.is_empty() || list.path.exists()).then(|| list.file()).transpose()?);
+            files.extend(
+                (!list.is_empty() || list.path.exists())
+                    .then(|| list.file())
+                    .transpose()?,
+            );
         }
         routing.route()?;
         routing.exempt();
         files.extend(routing.send_to(router, token.reveal())?);
         if let Some(other) = &other {
             routing.send_to_other(other)?;
-            files.extend(pair_secrets::certificates(self.alertmanager, token.reveal())?);
+            files.extend(pair_secrets::certificates(
+                self.alertmanager,
+                token.reveal(),
+            )?);
         }
-        files.extend(listen::files(self.prometheus, self.alertmanager, self.new, record)?);
-        files.extend([boot::drop_in(self.prometheus)?, boot::drop_in(self.alertmanager)?]);
+        files.extend(listen::files(
+            self.prometheus,
+            self.alertmanager,
+            self.new,
+            record,
+        )?);
+        files.extend([
+            boot::drop_in(self.prometheus)?,
+            boot::drop_in(self.alertmanager)?,
+        ]);
 
-        for file in [&routing.file, &scraping.file].into_iter().filter(|file| file.old.is_some() && file.is_needed()) {
+        for file in [&routing.file, &scraping.file]
+            .into_iter()
+            .filter(|file| file.old.is_some() && file.is_needed())
+        {
             ensure!(
                 apply::has_tool(&file.check[0]),
                 "{} is needed to check {}. Install it",
                 file.check[0],
                 file.path.display()
             );
-            apply::check(file, &file.path)
-                .with_context(|| format!("{} has a mistake already. Correct it first", file.path.display()))?;
+            apply::check(file, &file.path).with_context(|| {
+                format!(
+                    "{} has a mistake already. Correct it first",
+                    file.path.display()
+                )
+            })?;
         }
         files.extend(rules);
         files.extend([test_alert::leftover()?, routing.file, scraping.file]);
-        files.extend(grafana::files(self.prometheus, self.new.external_url.as_deref())?);
+        files.extend(grafana::files(
+            self.prometheus,
+            self.new.external_url.as_deref(),
+        )?);
         files.retain(File::is_needed);
         files.sort_by_key(|file| (file.kind, file.reader));
         // On Debian both servers read the same copy of the token.
         Ok(plan::needed(files))
     }
 
-    /// Makes Prometheus send its alerts to the Alertmanager of this machine, and to that of the other one.
-    fn send_alerts(self, scraping: &mut prometheus::Configuration<'_>, other: Option<&Other>) -> Result<()> {
+    /// Makes Prometheus send its alerts to the Alertmanager of this machine, and to that of the
+    /// other one.
+    fn send_alerts(
+        self,
+        scraping: &mut prometheus::Configuration<'_>,
+        other: Option<&Other>,
+    ) -> Result<()> {
         let own = self.alertmanager;
         if !scraping.sends_to(&own.address()) {
             ensure!(
@@ -123,9 +172,16 @@ impl Run<'_> {
                 "Prometheus does not send to {}, which needs TLS or a password. Add it to `alerting`, and run this again",
                 own.url
             );
-            scraping.send_to(&own.address(), &own.path(), "the Alertmanager of this machine")?;
+            scraping.send_to(
+                &own.address(),
+                &own.path(),
+                "the Alertmanager of this machine",
+            )?;
         }
-        match other.map(|other| other.address(ALERTMANAGER.port)).filter(|address| !scraping.sends_to(address)) {
+        match other
+            .map(|other| other.address(ALERTMANAGER.port))
+            .filter(|address| !scraping.sends_to(address))
+        {
             Some(address) => scraping.send_to(&address, "", "the Alertmanager of the partner"),
             None => Ok(()),
         }
@@ -157,18 +213,31 @@ impl Run<'_> {
         }
         let (path, before) = (record_file(self.config_file), record.clone());
         files.iter().try_for_each(|file| record.note(file))?;
-        record.is_proven &=
-            readers.iter().all(|reader| matches!(reader, Reader::Systemd | Reader::Discovery | Reader::Grafana));
+        record.is_proven &= readers.iter().all(|reader| {
+            matches!(
+                reader,
+                Reader::Systemd | Reader::Discovery | Reader::Grafana
+            )
+        });
         record.is_loaded = false;
         record.store(&path)?;
-        if let Err(failed) = (Services { config_file: self.config_file }).change(files, &readers) {
+        if let Err(failed) = (Services {
+            config_file: self.config_file,
+        })
+        .change(files, &readers)
+        {
             if failed.is_restored {
-                record.folders[before.folders.len()..].iter().rev().for_each(|folder| drop(fs::remove_dir(folder)));
+                record.folders[before.folders.len()..]
+                    .iter()
+                    .rev()
+                    .for_each(|folder| drop(fs::remove_dir(folder)));
                 before.store(&path)?;
             }
             return Err(failed.error);
         }
-        if let Some(Err(error)) = exporter.map(|_| system::run(300, &["gjallarhorn-exporter", "setup", "--yes"])) {
+        if let Some(Err(error)) =
+            exporter.map(|_| system::run(300, &["gjallarhorn-exporter", "setup", "--yes"]))
+        {
             print(&format!("warning: {error:#}\n"));
         }
         record.is_loaded = true;
@@ -182,24 +251,40 @@ impl Run<'_> {
         let is_tested = !record.is_proven || files.is_empty();
         if is_tested {
             // It may have got a password.
-            let tested = Test::run(self.prometheus, &Daemon::find(&ALERTMANAGER, self.new), self.new);
+            let tested = Test::run(
+                self.prometheus,
+                &Daemon::find(&ALERTMANAGER, self.new),
+                self.new,
+            );
             record.is_proven = tested.is_ok();
             record.store(&record_file(self.config_file))?;
             tested.map_err(|error| anyhow::anyhow!("the test alert failed: {error:#}\n{stays}"))?;
         }
-        report::scraped(self.prometheus, self.hosts).map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;
+        report::scraped(self.prometheus, self.hosts)
+            .map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;
         if !self.flags.remove.is_empty() {
-            print(&format!("No longer monitored: {}\n", self.flags.remove.join(", ")));
+            print(&format!(
+                "No longer monitored: {}\n",
+                self.flags.remove.join(", ")
+            ));
             print(REMOVED);
         }
         if !is_tested {
             return Ok(());
         }
         // Until the standby is set up, it cannot be scraped.
-        let standby = Other::of(self.new).filter(|other| !other.is_primary && self.flags.partner.is_some());
-        let mistakes = if standby.is_some() { 0 } else { check::mistakes_of_prometheus(self.new)? };
+        let standby =
+            Other::of(self.new).filter(|other| !other.is_primary && self.flags.partner.is_some());
+        let mistakes = if standby.is_some() {
+            0
+        } else {
+            check::mistakes_of_prometheus(self.new)?
+        };
         check::warn_of_services(self.new);
-        if !self.flags.yes && !self.new.discord.is_empty() && !ask_yes("Did your phone ring?", true).unwrap_or(true) {
+        if !self.flags.yes
+            && !self.new.discord.is_empty()
+            && !ask_yes("Did your phone ring?", true).unwrap_or(true)
+        {
             print(questions::DID_NOT_RING);
         }
         print(&match standby {
@@ -212,9 +297,11 @@ impl Run<'_> {
     }
 }
 
-/// What the exporter of this machine still needs, in the words of its own `setup`; `None` if nothing.
+/// What the exporter of this machine still needs, in the words of its own `setup`; `None` if
+/// nothing.
 fn exporter_changes() -> Option<String> {
     Unit::find(&["gjallarhorn-exporter.service"])?.pid?;
     let text = system::run(120, &["gjallarhorn-exporter", "setup", "--dry-run"]).ok()?;
-    (!text.contains("Nothing has to be changed")).then(|| text.lines().map(|line| format!("  {line}\n")).collect())
+    (!text.contains("Nothing has to be changed"))
+        .then(|| text.lines().map(|line| format!("  {line}\n")).collect())
 }

@@ -1,6 +1,7 @@
 //! Sends an alert from a rule of Prometheus to the phone, and watches it pass each program.
 //!
-//! The rule contains the time at which it stops to fire, so the alert also ends if `setup` is killed.
+//! The rule contains the time at which it stops to fire, so the alert also ends if `setup` is
+//! killed.
 
 use std::path::{Path, PathBuf};
 
@@ -23,11 +24,13 @@ use crate::verbs::system::{hostname, until};
 pub(super) const NAME: &str = "GjallarhornTest";
 /// For how many seconds it fires at most.
 const LIFETIME: u64 = 600;
-/// For some seconds after a reload, Prometheus knows no Alertmanager. What it sends then, it repeats only a minute later.
+/// For some seconds after a reload, Prometheus knows no Alertmanager. What it sends then, it
+/// repeats only a minute later.
 const AFTER_RELOAD: u64 = 8;
 /// The longest wait for one step, in seconds.
 const STEP: u64 = 150;
-/// The longest wait for its end, which Prometheus may have to repeat. Another route than ours may send it much later.
+/// The longest wait for its end, which Prometheus may have to repeat. Another route than ours may
+/// send it much later.
 const END: u64 = 90;
 
 fn path() -> PathBuf {
@@ -37,7 +40,13 @@ fn path() -> PathBuf {
 /// Deletes the rule of a run that was killed.
 pub(super) fn leftover() -> Result<File> {
     disk::remove_drafts(&path());
-    File::new(&path(), Kind::Generated, Reader::Prometheus, "an earlier test alert", None)
+    File::new(
+        &path(),
+        Kind::Generated,
+        Reader::Prometheus,
+        "an earlier test alert",
+        None,
+    )
 }
 
 /// One test.
@@ -55,15 +64,32 @@ impl<'a> Test<'a> {
     ///
     /// # Errors
     /// The alert does not get further; the error says where to look.
-    pub(super) fn run(prometheus: &'a Daemon, alertmanager: &'a Daemon, config: &'a Config) -> Result<()> {
+    pub(super) fn run(
+        prometheus: &'a Daemon,
+        alertmanager: &'a Daemon,
+        config: &'a Config,
+    ) -> Result<()> {
         print("\nA test alert goes from Prometheus to your phone. This takes about a minute.\n");
-        let test = Test { prometheus, alertmanager, config, began: now() };
-        let arrived = test.fire_until(test.began + LIFETIME, "fault").and_then(|()| test.follow());
+        let test = Test {
+            prometheus,
+            alertmanager,
+            config,
+            began: now(),
+        };
+        let arrived = test
+            .fire_until(test.began + LIFETIME, "fault")
+            .and_then(|()| test.follow());
         // The alert of a rule that is removed would expire, and look like one without data.
-        let ended =
-            test.fire_until(now() + AFTER_RELOAD, "healthy").map(|()| until(STEP, || (!test.fires()).then_some(())));
-        // The rule stays until the end is told. After a slow reload the end is lost, and Prometheus repeats it only while it has the rule.
-        let told = arrived.as_ref().ok().filter(|_| ended.is_ok()).and_then(|sent| test.wait_for_end(*sent));
+        let ended = test
+            .fire_until(now() + AFTER_RELOAD, "healthy")
+            .map(|()| until(STEP, || (!test.fires()).then_some(())));
+        // The rule stays until the end is told. After a slow reload the end is lost, and Prometheus
+        // repeats it only while it has the rule.
+        let told = arrived
+            .as_ref()
+            .ok()
+            .filter(|_| ended.is_ok())
+            .and_then(|sent| test.wait_for_end(*sent));
         let removed = disk::remove(&path()).and_then(|()| prometheus.reload());
         let sent = arrived?;
         ended.and(removed)?;
@@ -75,12 +101,14 @@ impl<'a> Test<'a> {
         Ok(())
     }
 
-    /// Its own group in Alertmanager and the router, so that it rings while an earlier test is still open.
+    /// Its own group in Alertmanager and the router, so that it rings while an earlier test is
+    /// still open.
     fn instance(&self) -> String {
         format!("{}:{}", hostname(), self.began % 65_536)
     }
 
-    /// `finding` is that of the annotation `evidence`, by which the router believes the end at once.
+    /// `finding` is that of the annotation `evidence`, by which the router believes the end at
+    /// once.
     fn fire_until(&self, end: u64, finding: &str) -> Result<()> {
         let (host, began) = (hostname(), self.began);
         let rule = format!(
@@ -115,7 +143,9 @@ groups:
     /// By an annotation, because `alert_relabel_configs` may change any label.
     fn is_ours(&self, alert: &Value) -> bool {
         let id = format!("{NAME}/critical/{}", self.began);
-        alert["annotations"]["evidence"].as_str().is_some_and(|evidence| evidence.contains(&id))
+        alert["annotations"]["evidence"]
+            .as_str()
+            .is_some_and(|evidence| evidence.contains(&id))
     }
 
     fn fires(&self) -> bool {
@@ -129,13 +159,19 @@ groups:
 
     /// Returns how many messages were sent.
     fn follow(&self) -> Result<usize> {
-        let Test { prometheus, alertmanager, .. } = self;
+        let Test {
+            prometheus,
+            alertmanager,
+            ..
+        } = self;
         until(STEP, || self.fires().then_some(()))
             .with_context(|| format!("Prometheus does not fire it. {}", prometheus.log()))?;
         print("  1/5 Prometheus fires it\n");
 
         let receivers = self.wait_for_alertmanager()?;
-        print(&format!("  2/5 Alertmanager has it, for the receiver {receivers}\n"));
+        print(&format!(
+            "  2/5 Alertmanager has it, for the receiver {receivers}\n"
+        ));
 
         if until(STEP, || self.episode()).is_none() {
             bail!(
@@ -157,10 +193,19 @@ groups:
 
     /// Returns the receivers that Alertmanager has chosen for the alert.
     fn wait_for_alertmanager(&self) -> Result<String> {
-        let Test { prometheus, alertmanager, .. } = self;
+        let Test {
+            prometheus,
+            alertmanager,
+            ..
+        } = self;
         let path = format!("/api/v2/alerts?filter=alertname%3D%22{NAME}%22");
-        let alert =
-            until(STEP, || alertmanager.json::<Vec<Value>>(&path).ok()?.into_iter().find(|alert| self.is_ours(alert)));
+        let alert = until(STEP, || {
+            alertmanager
+                .json::<Vec<Value>>(&path)
+                .ok()?
+                .into_iter()
+                .find(|alert| self.is_ours(alert))
+        });
         let Some(alert) = alert else {
             bail!(
                 "it does not get to Alertmanager. See `alerting` in {}. {}",
@@ -168,39 +213,61 @@ groups:
                 prometheus.log()
             );
         };
-        let receivers: Vec<&str> =
-            alert["receivers"].as_array().into_iter().flatten().filter_map(|one| one["name"].as_str()).collect();
+        let receivers: Vec<&str> = alert["receivers"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(|one| one["name"].as_str())
+            .collect();
         let receivers = receivers.join(", ");
         if alert["status"]["state"] == "suppressed" {
-            bail!("Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query");
+            bail!(
+                "Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query"
+            );
         }
         Ok(receivers)
     }
 
-    /// Returns how many messages were sent. It waits for every target, because the last one may still refuse its message.
+    /// Returns how many messages were sent. It waits for every target, because the last one may
+    /// still refuse its message.
     fn wait_for_delivery(&self) -> Result<usize> {
         let explain = format!("See: sudo gjallarhorn-router explain {NAME}");
         let is_answered = |one: &Episode| {
-            !one.messages.is_empty() && !one.messages.iter().any(|one| one.text.contains(", no answer yet"))
+            !one.messages.is_empty()
+                && !one
+                    .messages
+                    .iter()
+                    .any(|one| one.text.contains(", no answer yet"))
         };
         let episode = until(STEP, || self.episode().filter(is_answered));
-        let messages = episode.with_context(|| format!("the router does not send it. {explain}"))?.messages;
-        if let Some(failed) = messages.iter().find(|message| message.text.contains(", failed (")) {
+        let messages = episode
+            .with_context(|| format!("the router does not send it. {explain}"))?
+            .messages;
+        if let Some(failed) = messages
+            .iter()
+            .find(|message| message.text.contains(", failed ("))
+        {
             bail!("{}. {explain}", failed.text);
         }
-        let targets: Vec<&str> = messages.iter().filter_map(|message| message.text.split(':').next()).collect();
+        let targets: Vec<&str> = messages
+            .iter()
+            .filter_map(|message| message.text.split(':').next())
+            .collect();
         print(&format!("  4/5 delivered to {}\n", targets.join(", ")));
         Ok(messages.len())
     }
 
-    /// Waits until each of the `sent` messages has its end, so that nothing follows once `setup` has ended.
+    /// Waits until each of the `sent` messages has its end, so that nothing follows once `setup`
+    /// has ended.
     fn wait_for_end(&self, sent: usize) -> Option<Episode> {
-        let is_told = |episode: &Episode| episode.ended_ms.is_some() && episode.messages.len() >= 2 * sent;
+        let is_told =
+            |episode: &Episode| episode.ended_ms.is_some() && episode.messages.len() >= 2 * sent;
         until(END, || self.episode().filter(is_told))
     }
 
     fn episode(&self) -> Option<Episode> {
-        let is_new = |episode: &Episode| episode.at_ms.unsigned_abs() / 1000 >= self.began + AFTER_RELOAD;
+        let is_new =
+            |episode: &Episode| episode.at_ms.unsigned_abs() / 1000 >= self.began + AFTER_RELOAD;
         episodes(&self.config.state_dir, i64::MAX, 50)
             .ok()?
             .into_iter()

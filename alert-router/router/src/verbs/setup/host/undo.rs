@@ -1,4 +1,5 @@
-//! `--undo`: gives each file its old bytes. From a file that a person has edited since, only our lines are removed.
+//! `--undo`: gives each file its old bytes. From a file that a person has edited since, only our
+//! lines are removed.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -31,9 +32,20 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     (record.is_loaded, record.is_proven) = (false, false);
     record.store(&record_file)?;
     let readers: BTreeSet<Reader> = record.files.iter().map(|entry| entry.reader).collect();
-    Services { config_file }.change(&files, &readers).map_err(|failed| failed.error)?;
-    record.files.iter().map(|entry| &entry.path).chain([&record_file]).for_each(|path| disk::remove_drafts(path));
-    record.folders.iter().rev().for_each(|folder| drop(fs::remove_dir(folder)));
+    Services { config_file }
+        .change(&files, &readers)
+        .map_err(|failed| failed.error)?;
+    record
+        .files
+        .iter()
+        .map(|entry| &entry.path)
+        .chain([&record_file])
+        .for_each(|path| disk::remove_drafts(path));
+    record
+        .folders
+        .iter()
+        .rev()
+        .for_each(|folder| drop(fs::remove_dir(folder)));
     disk::remove(&record_file)?;
     print("The setup is undone. Packages that it has installed are still there.\n");
     Ok(())
@@ -41,19 +53,38 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
 
 /// What `alerts apply` has added to the folder of rules, if `setup` has made that.
 fn later_rules(record: &Record) -> Result<Vec<File>> {
-    let Some(folder) = record.folders.iter().find(|folder| *folder == Path::new(FOLDER)) else { return Ok(Vec::new()) };
-    let is_generated =
-        |name: &String| ["house-", "optional-", ".gjallarhorn-alerts"].iter().any(|start| name.starts_with(start));
-    let paths =
-        bounded::list(folder, 1000).unwrap_or_default().into_iter().filter(is_generated).map(|name| folder.join(name));
+    let Some(folder) = record
+        .folders
+        .iter()
+        .find(|folder| *folder == Path::new(FOLDER))
+    else {
+        return Ok(Vec::new());
+    };
+    let is_generated = |name: &String| {
+        ["house-", "optional-", ".gjallarhorn-alerts"]
+            .iter()
+            .any(|start| name.starts_with(start))
+    };
+    let paths = bounded::list(folder, 1000)
+        .unwrap_or_default()
+        .into_iter()
+        .filter(is_generated)
+        .map(|name| folder.join(name));
     let later = paths.filter(|path| record.files.iter().all(|entry| entry.path != *path));
-    later.map(|path| File::new(&path, Kind::Generated, Reader::Prometheus, "", None)).collect()
+    later
+        .map(|path| File::new(&path, Kind::Generated, Reader::Prometheus, "", None))
+        .collect()
 }
 
 /// The router's file and its secrets, if a person has edited it.
 fn staying(record: &Record, config_file: &Path, config: &Config) -> Result<Vec<PathBuf>> {
     let now = disk::read(config_file)?;
-    if now.is_none() || !record.files.iter().any(|entry| entry.path == config_file && entry.is_edited(now.as_deref())) {
+    if now.is_none()
+        || !record
+            .files
+            .iter()
+            .any(|entry| entry.path == config_file && entry.is_edited(now.as_deref()))
+    {
         return Ok(Vec::new());
     }
     print(&format!(
@@ -61,5 +92,10 @@ fn staying(record: &Record, config_file: &Path, config: &Config) -> Result<Vec<P
          writes them.\n",
         config_file.display()
     ));
-    Ok(config.secret_files().iter().map(|secret| secret.to_string().into()).chain([config_file.into()]).collect())
+    Ok(config
+        .secret_files()
+        .iter()
+        .map(|secret| secret.to_string().into())
+        .chain([config_file.into()])
+        .collect())
 }

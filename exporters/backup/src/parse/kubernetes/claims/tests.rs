@@ -19,7 +19,11 @@ fn volume(spec: &Value) -> Value {
 }
 
 fn join(claim: Value, volume: Value) -> Option<Claim> {
-    bound(&[serde_json::from_value(claim).unwrap()], &[serde_json::from_value(volume).unwrap()]).pop()
+    bound(
+        &[serde_json::from_value(claim).unwrap()],
+        &[serde_json::from_value(volume).unwrap()],
+    )
+    .pop()
 }
 
 fn on(key: &str, nodes: &[&str]) -> Value {
@@ -29,28 +33,68 @@ fn on(key: &str, nodes: &[&str]) -> Value {
 #[test]
 fn each_provisioner_says_where_the_data_is() {
     let csi = |driver: &str, attributes: Value| json!({"csi": {"driver": driver, "volumeHandle": "pvc-7", "volumeAttributes": attributes}});
-    let nfs = |path: &str| Volume::Nfs { server: "nas".to_owned(), path: path.to_owned() };
+    let nfs = |path: &str| Volume::Nfs {
+        server: "nas".to_owned(),
+        path: path.to_owned(),
+    };
     for (spec, expected) in [
-        (json!({"hostPath": {"path": "/srv/a", "type": "DirectoryOrCreate"}}), Volume::HostPath("/srv/a".to_owned())),
+        (
+            json!({"hostPath": {"path": "/srv/a", "type": "DirectoryOrCreate"}}),
+            Volume::HostPath("/srv/a".to_owned()),
+        ),
         (
             json!({"local": {"path": "/var/openebs/local/a", "fsType": ""}}),
             Volume::Local("/var/openebs/local/a".to_owned()),
         ),
-        (json!({"nfs": {"server": "nas", "path": "/tank/films"}}), nfs("/tank/films")),
         (
-            csi("zfs.csi.openebs.io", json!({"openebs.io/poolname": "tank/k8s", "openebs.io/cas-type": "localpv-zfs"})),
+            json!({"nfs": {"server": "nas", "path": "/tank/films"}}),
+            nfs("/tank/films"),
+        ),
+        (
+            csi(
+                "zfs.csi.openebs.io",
+                json!({"openebs.io/poolname": "tank/k8s", "openebs.io/cas-type": "localpv-zfs"}),
+            ),
             Volume::Dataset("tank/k8s/pvc-7".to_owned()),
         ),
         (csi("zfs.csi.openebs.io", json!({})), Volume::Other),
-        (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/tank/", "subdir": "pvc-7"})), nfs("/tank/pvc-7")),
-        (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/", "subDir": "media/a"})), nfs("/media/a")),
-        (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/tank"})), nfs("/tank")),
-        (csi("driver.longhorn.io", json!({"share": "true"})), Volume::Other),
+        (
+            csi(
+                "nfs.csi.k8s.io",
+                json!({"server": "nas", "share": "/tank/", "subdir": "pvc-7"}),
+            ),
+            nfs("/tank/pvc-7"),
+        ),
+        (
+            csi(
+                "nfs.csi.k8s.io",
+                json!({"server": "nas", "share": "/", "subDir": "media/a"}),
+            ),
+            nfs("/media/a"),
+        ),
+        (
+            csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/tank"})),
+            nfs("/tank"),
+        ),
+        (
+            csi("driver.longhorn.io", json!({"share": "true"})),
+            Volume::Other,
+        ),
     ] {
-        let (name, uid, created) = ("home/photos".to_owned(), "7".to_owned(), CREATED.parse().unwrap());
+        let (name, uid, created) = (
+            "home/photos".to_owned(),
+            "7".to_owned(),
+            CREATED.parse().unwrap(),
+        );
         assert_eq!(
             join(claim(), volume(&spec)),
-            Some(Claim { name, uid, created, volume: expected, ..Claim::default() })
+            Some(Claim {
+                name,
+                uid,
+                created,
+                volume: expected,
+                ..Claim::default()
+            })
         );
     }
 }
@@ -61,16 +105,26 @@ fn a_node_is_named_only_if_no_other_can_have_the_data() {
     for (terms, expected) in [
         (json!([host(&["odin"])]), Some("odin")),
         (json!([on("openebs.io/nodeid", &["odin"])]), Some("odin")),
-        (json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["odin"]}]}]), Some("odin")),
+        (
+            json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["odin"]}]}]),
+            Some("odin"),
+        ),
         (json!([on("example.org/disk", &["a"])]), Some("chosen")),
         (json!([host(&["odin", "thor"])]), None),
         (json!([host(&["odin"]), host(&["thor"])]), None),
-        (json!([host(&["odin"]), on("example.org/disk", &["a"])]), None),
+        (
+            json!([host(&["odin"]), on("example.org/disk", &["a"])]),
+            None,
+        ),
     ] {
         let mut claim = claim();
         claim["metadata"]["annotations"] = json!({"volume.kubernetes.io/selected-node": "chosen"});
         let spec = json!({"local": {"path": "/a"}, "nodeAffinity": {"required": {"nodeSelectorTerms": terms}}});
-        assert_eq!(join(claim, volume(&spec)).unwrap().node.as_deref(), expected, "{terms}");
+        assert_eq!(
+            join(claim, volume(&spec)).unwrap().node.as_deref(),
+            expected,
+            "{terms}"
+        );
     }
 }
 
@@ -86,18 +140,28 @@ fn scratch_data_is_marked_on_the_claim_or_on_its_volume() {
         let (mut claim, mut volume) = (claim(), volume(&json!({})));
         claim["metadata"]["annotations"] = json!({"gjallarhorn/backup": of_claim});
         volume["metadata"]["annotations"] = json!({"gjallarhorn/backup": of_volume});
-        assert_eq!(join(claim, volume).unwrap().is_scratch, expected, "{of_claim:?} {of_volume:?}");
+        assert_eq!(
+            join(claim, volume).unwrap().is_scratch,
+            expected,
+            "{of_claim:?} {of_volume:?}"
+        );
     }
     for (owner, expected) in [("Pod", true), ("StatefulSet", false)] {
         let mut claim = claim();
         claim["metadata"]["ownerReferences"] = json!([{"kind": owner, "uid": "1"}]);
-        assert_eq!(join(claim, volume(&json!({}))).unwrap().is_scratch, expected, "{owner}");
+        assert_eq!(
+            join(claim, volume(&json!({}))).unwrap().is_scratch,
+            expected,
+            "{owner}"
+        );
     }
 }
 
 #[test]
 fn a_claim_without_a_volume_has_no_data() {
-    let of_another = volume(&json!({"hostPath": {"path": "/a"}, "claimRef": {"namespace": "home", "name": "films"}}));
+    let of_another = volume(
+        &json!({"hostPath": {"path": "/a"}, "claimRef": {"namespace": "home", "name": "films"}}),
+    );
     let mut waiting = claim();
     waiting["status"]["phase"] = json!("Pending");
     assert_eq!(join(waiting.clone(), of_another), None);
@@ -105,7 +169,10 @@ fn a_claim_without_a_volume_has_no_data() {
     assert_eq!(join(waiting, volume(&json!({}))), None);
     // Its volume is not in the list.
     let found = bound(&[serde_json::from_value(claim()).unwrap()], &[]);
-    assert_eq!(found.iter().map(|claim| &claim.volume).collect::<Vec<_>>(), [&Volume::Other]);
+    assert_eq!(
+        found.iter().map(|claim| &claim.volume).collect::<Vec<_>>(),
+        [&Volume::Other]
+    );
 }
 
 proptest! {

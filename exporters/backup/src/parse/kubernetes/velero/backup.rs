@@ -98,31 +98,53 @@ impl Backup {
     }
 
     pub(super) fn started(&self) -> Timestamp {
-        self.status.start_timestamp.unwrap_or(self.metadata.creation_timestamp)
+        self.status
+            .start_timestamp
+            .unwrap_or(self.metadata.creation_timestamp)
     }
 
     pub(super) fn run<'a>(&'a self, outcome: Outcome, volumes: Vec<&'a Volume>) -> Run<'a> {
         let status = &self.status;
-        let not_taken = status.volume_snapshots_attempted.saturating_sub(status.volume_snapshots_completed);
-        let missing = volumes.iter().map(|volume| u64::from(!volume.is_whole())).fold(not_taken, u64::saturating_add);
+        let not_taken = status
+            .volume_snapshots_attempted
+            .saturating_sub(status.volume_snapshots_completed);
+        let missing = volumes
+            .iter()
+            .map(|volume| u64::from(!volume.is_whole()))
+            .fold(not_taken, u64::saturating_add);
         let is_whole = missing == 0 || outcome == Outcome::Failed;
         // One that fails validation has neither start nor end.
-        let finished = status.completion_timestamp.unwrap_or(self.metadata.creation_timestamp);
-        let bytes = volumes.iter().map(|volume| volume.bytes()).fold(0, u64::saturating_add);
+        let finished = status
+            .completion_timestamp
+            .unwrap_or(self.metadata.creation_timestamp);
+        let bytes = volumes
+            .iter()
+            .map(|volume| volume.bytes())
+            .fold(0, u64::saturating_add);
         let result = model::Backup {
             started: status.start_timestamp,
             // Volumes that never had data are no fault. The parts tell of those that had.
             size: Some(bytes).filter(|bytes| *bytes > 0 && !self.has_lost_uploads(&volumes)),
-            files: status.progress.as_ref().map(|progress| progress.items_backed_up),
-            added: volumes.iter().filter_map(|volume| volume.added()).reduce(u64::saturating_add),
+            files: status
+                .progress
+                .as_ref()
+                .map(|progress| progress.items_backed_up),
+            added: volumes
+                .iter()
+                .filter_map(|volume| volume.added())
+                .reduce(u64::saturating_add),
             errors: Some(status.errors.max(missing)),
             ..model::Backup::new(finished, if is_whole { outcome } else { Outcome::Partial })
         };
-        Run { backup: self, volumes, result }
+        Run {
+            backup: self,
+            volumes,
+            result,
+        }
     }
 
-    /// Whether it had DataUploads that are not in the cluster. When Velero takes over a backup from the object store, it creates the
-    /// PodVolumeBackups again, but not these.
+    /// Whether it had DataUploads that are not in the cluster. When Velero takes over a backup from
+    /// the object store, it creates the PodVolumeBackups again, but not these.
     fn has_lost_uploads(&self, volumes: &[&Volume]) -> bool {
         let of_snapshots = self.status.csi_volume_snapshots_completed.saturating_mul(2);
         self.spec.snapshot_move_data == Some(true)
@@ -134,8 +156,15 @@ impl Backup {
     pub(super) fn has_scope_of(&self, other: &Backup) -> bool {
         let (own, others) = (&self.spec, &other.spec);
         self.metadata.labels.velero_schedule == other.metadata.labels.velero_schedule
-            && (&own.included_namespaces, &own.included_resources, &own.label_selector)
-                == (&others.included_namespaces, &others.included_resources, &others.label_selector)
+            && (
+                &own.included_namespaces,
+                &own.included_resources,
+                &own.label_selector,
+            ) == (
+                &others.included_namespaces,
+                &others.included_resources,
+                &others.label_selector,
+            )
     }
 
     /// The command that shows its errors and warnings, which are only in the object store.
@@ -159,15 +188,27 @@ impl Run<'_> {
 
     /// Whether it has snapshots of volumes, which no object names.
     pub(super) fn has_snapshots(&self) -> bool {
-        self.backup.status.csi_volume_snapshots_attempted > 0 || self.backup.status.volume_snapshots_completed > 0
+        self.backup.status.csi_volume_snapshots_attempted > 0
+            || self.backup.status.volume_snapshots_completed > 0
     }
 
     /// Why it failed or is incomplete.
     pub(super) fn problem(&self) -> Option<String> {
-        let Status { failure_reason, validation_errors, .. } = &self.backup.status;
-        let reason = failure_reason.iter().chain(validation_errors.iter().flatten()).next().map(|text| short(text));
+        let Status {
+            failure_reason,
+            validation_errors,
+            ..
+        } = &self.backup.status;
+        let reason = failure_reason
+            .iter()
+            .chain(validation_errors.iter().flatten())
+            .next()
+            .map(|text| short(text));
         let volume = || self.volumes.iter().find_map(|volume| volume.problem());
-        matches!(self.result.outcome, Outcome::Partial | Outcome::Failed)
-            .then(|| reason.or_else(volume).unwrap_or_else(|| format!("see {}", self.backup.command())))
+        matches!(self.result.outcome, Outcome::Partial | Outcome::Failed).then(|| {
+            reason
+                .or_else(volume)
+                .unwrap_or_else(|| format!("see {}", self.backup.command()))
+        })
     }
 }

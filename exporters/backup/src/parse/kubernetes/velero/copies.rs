@@ -1,4 +1,5 @@
-//! The copies of each claim in the Backups of one item. A volume that is Completed can be restored, even if others have failed.
+//! The copies of each claim in the Backups of one item. A volume that is Completed can be restored,
+//! even if others have failed.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
@@ -29,38 +30,74 @@ pub(super) fn add(
     claims: &[PersistentVolumeClaim],
     volumes: &mut Volumes,
 ) -> Vec<Content> {
-    let by_uid: HashMap<&str, _> = claims.iter().map(|claim| (claim.metadata.uid.as_str(), claim)).collect();
-    let name_of =
-        |volume: &Volume| volume.claim().or_else(|| Some(by_uid.get(volume.claim_uid()?)?.metadata.full_name()));
-    let failed = history.last().into_iter().flat_map(|run| &run.volumes).filter(|volume| !volume.is_whole());
+    let by_uid: HashMap<&str, _> = claims
+        .iter()
+        .map(|claim| (claim.metadata.uid.as_str(), claim))
+        .collect();
+    let name_of = |volume: &Volume| {
+        volume
+            .claim()
+            .or_else(|| Some(by_uid.get(volume.claim_uid()?)?.metadata.full_name()))
+    };
+    let failed = history
+        .last()
+        .into_iter()
+        .flat_map(|run| &run.volumes)
+        .filter(|volume| !volume.is_whole());
     volumes.failed.insert(
         item.to_owned(),
-        failed.map(|volume| name_of(volume).unwrap_or_else(|| volume.name_in_pod())).collect(),
+        failed
+            .map(|volume| name_of(volume).unwrap_or_else(|| volume.name_in_pod()))
+            .collect(),
     );
-    let expiry =
-        |run: &Run<'_>| (run.backup.metadata.name.clone(), run.backup.status.expiration.map(Timestamp::as_second));
-    volumes
-        .expiries
-        .insert(item.to_owned(), history.runs.iter().filter(|run| run.result.is_good()).map(expiry).collect());
+    let expiry = |run: &Run<'_>| {
+        (
+            run.backup.metadata.name.clone(),
+            run.backup.status.expiration.map(Timestamp::as_second),
+        )
+    };
+    volumes.expiries.insert(
+        item.to_owned(),
+        history
+            .runs
+            .iter()
+            .filter(|run| run.result.is_good())
+            .map(expiry)
+            .collect(),
+    );
 
     let is_usable = |run: &&Run<'_>| run.result.is_good() || run.result.outcome == Outcome::Partial;
     let mut usable: Vec<&Run<'_>> = history.runs.iter().rev().filter(is_usable).collect();
     usable.sort_by_key(|run| Reverse(run.result.finished));
     // Only a good Backup shows that a claim was left out.
-    let current = usable.iter().position(|run| run.result.is_good() && run.knows_volumes());
+    let current = usable
+        .iter()
+        .position(|run| run.result.is_good() && run.knows_volumes());
     let mut contents = Vec::new();
-    for ((name, uid), Newest { age, bytes, expires }) in newest(&usable, name_of) {
-        let (run, uid) = (usable[age], uid.map(str::to_owned));
-        volumes.copies.entry(name.clone()).or_default().push(VolumeCopy {
-            item: item.to_owned(),
-            uid: uid.clone(),
+    for (
+        (name, uid),
+        Newest {
+            age,
             bytes,
-            backup: run.result.clone(),
-            backup_name: run.backup.metadata.name.clone(),
             expires,
-            next: None,
-            deadline: None,
-        });
+        },
+    ) in newest(&usable, name_of)
+    {
+        let (run, uid) = (usable[age], uid.map(str::to_owned));
+        volumes
+            .copies
+            .entry(name.clone())
+            .or_default()
+            .push(VolumeCopy {
+                item: item.to_owned(),
+                uid: uid.clone(),
+                bytes,
+                backup: run.result.clone(),
+                backup_name: run.backup.metadata.name.clone(),
+                expires,
+                next: None,
+                deadline: None,
+            });
         contents.push(Content {
             held: Held::Claim { name, uid },
             time: run.result.data_time(),
@@ -78,14 +115,36 @@ fn newest<'a>(
 ) -> BTreeMap<(String, Option<&'a str>), Newest> {
     let mut found = BTreeMap::new();
     for (age, run) in runs.iter().enumerate() {
-        for volume in run.volumes.iter().copied().filter(|volume| volume.is_whole()) {
-            let Some(name) = name_of(volume) else { continue };
+        for volume in run
+            .volumes
+            .iter()
+            .copied()
+            .filter(|volume| volume.is_whole())
+        {
+            let Some(name) = name_of(volume) else {
+                continue;
+            };
             let (bytes, expires) = (volume.bytes(), run.backup.status.expiration);
-            let newer = found.entry((name, volume.claim_uid())).or_insert(Newest { age, bytes, expires });
+            let newer = found.entry((name, volume.claim_uid())).or_insert(Newest {
+                age,
+                bytes,
+                expires,
+            });
             match (newer.bytes, bytes) {
                 (_, 0) => {}
-                (0, _) => *newer = Newest { age, bytes, expires },
-                _ => newer.expires = newer.expires.zip(expires).map(|(one, other)| one.max(other)),
+                (0, _) => {
+                    *newer = Newest {
+                        age,
+                        bytes,
+                        expires,
+                    }
+                }
+                _ => {
+                    newer.expires = newer
+                        .expires
+                        .zip(expires)
+                        .map(|(one, other)| one.max(other))
+                }
             }
         }
     }

@@ -46,7 +46,11 @@ impl Location {
         let name = self.metadata.name.clone();
         match self.status.phase.as_str() {
             "Available" => drop(reading.stores.insert(name, Ok(()))),
-            "Unavailable" => drop(reading.stores.insert(name, Err(self.status.message.clone()))),
+            "Unavailable" => drop(
+                reading
+                    .stores
+                    .insert(name, Err(self.status.message.clone())),
+            ),
             // Not looked at yet.
             "" => {}
             phase => unknown_phase(reading, "BackupStorageLocation", &self.metadata, phase),
@@ -56,10 +60,18 @@ impl Location {
 
 /// Where the location of this name is. An empty name means the default one.
 pub(super) fn storage(locations: &[Location], name: &str) -> Storage {
-    let is_meant =
-        |one: &&Location| one.metadata.name == name || (name.is_empty() && (one.spec.default || locations.len() == 1));
-    let Some(Location { spec, .. }) = locations.iter().find(is_meant) else { return Storage::Unknown };
-    match spec.config.as_ref().and_then(|config| config.s3_url.as_deref()).filter(|url| !url.is_empty()) {
+    let is_meant = |one: &&Location| {
+        one.metadata.name == name || (name.is_empty() && (one.spec.default || locations.len() == 1))
+    };
+    let Some(Location { spec, .. }) = locations.iter().find(is_meant) else {
+        return Storage::Unknown;
+    };
+    match spec
+        .config
+        .as_ref()
+        .and_then(|config| config.s3_url.as_deref())
+        .filter(|url| !url.is_empty())
+    {
         Some(url) => host(url).map_or(Storage::Unknown, Storage::Server),
         None if CLOUDS.contains(&spec.provider.trim_start_matches("velero.io/")) => Storage::Cloud,
         None => Storage::Unknown,

@@ -10,8 +10,17 @@ use super::unknown_phase;
 use crate::model::Reading;
 
 /// The phases of both kinds.
-const PHASES: [&str; 9] =
-    ["", "New", "Accepted", "Prepared", "InProgress", "Canceling", "Canceled", "Failed", "Completed"];
+const PHASES: [&str; 9] = [
+    "",
+    "New",
+    "Accepted",
+    "Prepared",
+    "InProgress",
+    "Canceling",
+    "Canceled",
+    "Failed",
+    "Completed",
+];
 /// Kubernetes makes the random parts of names of these.
 const RANDOM_LETTERS: &str = "bcdfghjklmnpqrstvwxz2456789";
 
@@ -70,7 +79,8 @@ struct Progress {
     bytes_done: u64,
 }
 
-/// The volumes of each Backup, by its place in `backups`, which has the metadata and the start of each.
+/// The volumes of each Backup, by its place in `backups`, which has the metadata and the start of
+/// each.
 pub(super) fn by_backup<'a>(
     volumes: &'a [Volume],
     backups: &[(&Metadata, Timestamp)],
@@ -82,13 +92,30 @@ pub(super) fn by_backup<'a>(
         by_name.insert(&metadata.name, index);
     }
     let mut found: HashMap<usize, Vec<&Volume>> = HashMap::new();
-    for volume @ Volume { metadata, status, .. } in volumes {
+    for volume @ Volume {
+        metadata, status, ..
+    } in volumes
+    {
         let owners = metadata.owner_references.iter().map(|owner| &owner.uid);
-        let own = metadata.labels.velero_backup.iter().chain(owners).find_map(|uid| by_uid.get(uid));
-        // A Backup that was created again from the object store has a new uid. A later one of the same name began after this.
-        let named = metadata.labels.velero_backup_name.as_ref().and_then(|name| by_name.get(name));
-        let ended = status.completion_timestamp.unwrap_or(metadata.creation_timestamp);
-        let Some(index) = own.or(named.filter(|index| backups[**index].1 <= ended)) else { continue };
+        let own = metadata
+            .labels
+            .velero_backup
+            .iter()
+            .chain(owners)
+            .find_map(|uid| by_uid.get(uid));
+        // A Backup that was created again from the object store has a new uid. A later one of the
+        // same name began after this.
+        let named = metadata
+            .labels
+            .velero_backup_name
+            .as_ref()
+            .and_then(|name| by_name.get(name));
+        let ended = status
+            .completion_timestamp
+            .unwrap_or(metadata.creation_timestamp);
+        let Some(index) = own.or(named.filter(|index| backups[**index].1 <= ended)) else {
+            continue;
+        };
         if !PHASES.contains(&status.phase.as_str()) {
             unknown_phase(reading, "volume", metadata, &status.phase);
         }
@@ -98,8 +125,8 @@ pub(super) fn by_backup<'a>(
 }
 
 impl Volume {
-    /// The phase alone tells: it is Completed only after the snapshot was stored. The counters of bytes are written separately, and
-    /// their last update can be missing.
+    /// The phase alone tells: it is Completed only after the snapshot was stored. The counters of
+    /// bytes are written separately, and their last update can be missing.
     pub(super) fn is_whole(&self) -> bool {
         self.status.phase == "Completed"
     }
@@ -110,8 +137,15 @@ impl Volume {
 
     /// Bytes that a restore would write.
     pub(super) fn bytes(&self) -> u64 {
-        let Progress { total_bytes, bytes_done } = self.status.progress;
-        if self.is_whole() { total_bytes.max(bytes_done) } else { bytes_done }
+        let Progress {
+            total_bytes,
+            bytes_done,
+        } = self.status.progress;
+        if self.is_whole() {
+            total_bytes.max(bytes_done)
+        } else {
+            bytes_done
+        }
     }
 
     pub(super) fn added(&self) -> Option<u64> {
@@ -120,28 +154,54 @@ impl Volume {
 
     /// The claim that it is a copy of, `namespace/name`.
     pub(super) fn claim(&self) -> Option<String> {
-        let Spec { pod, source_namespace, source_claim, .. } = &self.spec;
-        let of_pod = || Some(format!("{}/{}", pod.namespace, self.metadata.annotations.velero_claim.as_ref()?));
-        source_claim.as_ref().map(|claim| format!("{source_namespace}/{claim}")).or_else(of_pod)
+        let Spec {
+            pod,
+            source_namespace,
+            source_claim,
+            ..
+        } = &self.spec;
+        let of_pod = || {
+            Some(format!(
+                "{}/{}",
+                pod.namespace,
+                self.metadata.annotations.velero_claim.as_ref()?
+            ))
+        };
+        source_claim
+            .as_ref()
+            .map(|claim| format!("{source_namespace}/{claim}"))
+            .or_else(of_pod)
     }
 
     pub(super) fn claim_uid(&self) -> Option<&str> {
-        self.metadata.labels.velero_claim.as_deref().or_else(|| self.spec.tags.as_ref()?.pvc_uid.as_deref())
+        self.metadata
+            .labels
+            .velero_claim
+            .as_deref()
+            .or_else(|| self.spec.tags.as_ref()?.pvc_uid.as_deref())
     }
 
     /// Whether Velero's tags show that the volume has no claim. Most of these are `emptyDir`.
     pub(super) fn is_without_claim(&self) -> bool {
-        self.spec.tags.as_ref().is_some_and(|tags| tags.pod_uid.is_some()) && self.claim_uid().is_none()
+        self.spec
+            .tags
+            .as_ref()
+            .is_some_and(|tags| tags.pod_uid.is_some())
+            && self.claim_uid().is_none()
     }
 
-    /// What stays the same when the pod is replaced: `namespace:volume`. No claim can have this name.
+    /// What stays the same when the pod is replaced: `namespace:volume`. No claim can have this
+    /// name.
     pub(super) fn name_in_pod(&self) -> String {
-        format!("{}:{}", self.spec.pod.namespace, self.spec.volume).trim_start_matches(':').to_owned()
+        format!("{}:{}", self.spec.pod.namespace, self.spec.volume)
+            .trim_start_matches(':')
+            .to_owned()
     }
 
     /// The name of the pod without its random parts, which replicas have in common.
     pub(super) fn workload(&self) -> &str {
-        let is_random = |end: &str| end.len() >= 5 && end.chars().all(|letter| RANDOM_LETTERS.contains(letter));
+        let is_random =
+            |end: &str| end.len() >= 5 && end.chars().all(|letter| RANDOM_LETTERS.contains(letter));
         let mut name = self.spec.pod.name.as_str();
         while let Some((start, _)) = name.rsplit_once('-').filter(|(_, end)| is_random(end)) {
             name = start;
@@ -154,7 +214,11 @@ impl Volume {
         let Status { phase, message, .. } = &self.status;
         (!self.is_whole()).then(|| {
             let name = self.claim().unwrap_or_else(|| self.name_in_pod());
-            let reason = if message.is_empty() { format!("its phase is `{phase}`") } else { short(message) };
+            let reason = if message.is_empty() {
+                format!("its phase is `{phase}`")
+            } else {
+                short(message)
+            };
             format!("the volume {name} was not copied: {reason}")
         })
     }

@@ -79,8 +79,17 @@ const LATE: &[(u64, Made)] = &[(98, Good), (74, Good), (50, Good)];
 
 pub(super) const STATES: [State; 16] = [
     OK,
-    State { name: "of data that has not changed", backups: &[(50, Good), (26, Unchanged), (2, Unchanged)], ..OK },
-    State { name: "late", backups: LATE, sign: Page::is_late, ..OK },
+    State {
+        name: "of data that has not changed",
+        backups: &[(50, Good), (26, Unchanged), (2, Unchanged)],
+        ..OK
+    },
+    State {
+        name: "late",
+        backups: LATE,
+        sign: Page::is_late,
+        ..OK
+    },
     State {
         name: "dead for 60 days, beside a good one",
         backups: &[(62 * 24, Good), (61 * 24, Good), (60 * 24, Good)],
@@ -108,7 +117,14 @@ pub(super) const STATES: [State; 16] = [
     },
     State {
         name: "without a part that it had",
-        backups: &[(122, Good), (98, Good), (74, Good), (50, Lacking), (26, Lacking), (2, Lacking)],
+        backups: &[
+            (122, Good),
+            (98, Good),
+            (74, Good),
+            (50, Lacking),
+            (26, Lacking),
+            (2, Lacking),
+        ],
         has_two_parts: true,
         sign: |page| page.explained.contains("wiki") && !page.explained.starts_with("good "),
         ..OK
@@ -127,7 +143,16 @@ pub(super) const STATES: [State; 16] = [
     },
     State {
         name: "under 1 % of its size for five nights",
-        backups: &[(170, Good), (146, Good), (122, Good), (98, Tiny), (74, Tiny), (50, Tiny), (26, Tiny), (2, Tiny)],
+        backups: &[
+            (170, Good),
+            (146, Good),
+            (122, Good),
+            (98, Tiny),
+            (74, Tiny),
+            (50, Tiny),
+            (26, Tiny),
+            (2, Tiny),
+        ],
         sign: |page| page.explained.contains("EMPTY"),
         ..OK
     },
@@ -154,7 +179,9 @@ pub(super) const STATES: [State; 16] = [
     State {
         name: "on a store that is not mounted",
         store: Store::Unmounted,
-        sign: |page| page.explained.starts_with("not there now ") && page.is("backup_lost_total", 0.0),
+        sign: |page| {
+            page.explained.starts_with("not there now ") && page.is("backup_lost_total", 0.0)
+        },
         ..OK
     },
     State {

@@ -6,7 +6,9 @@ use std::os::unix::fs::symlink;
 use serde_json::{Value, json};
 
 use super::super::*;
-use super::list::Made::{self, Empty, Failed, Good, Lacking, NoBytes, Partial, Small, Tiny, Unchanged};
+use super::list::Made::{
+    self, Empty, Failed, Good, Lacking, NoBytes, Partial, Small, Tiny, Unchanged,
+};
 use super::list::{OK, State, Store};
 use crate::parse::restic::Id;
 use crate::parse::restic::testing::{KEY, encrypt, key_file};
@@ -17,7 +19,8 @@ use crate::source::zfs::tests::{fake, source};
 /// A source as its configuration names it, and what is read instead of this machine.
 pub(super) type Prepared = (String, Option<Box<dyn Source>>);
 
-/// Makes such a source in a folder; `None` if backups of this kind cannot be in such a state, or do not show it.
+/// Makes such a source in a folder; `None` if backups of this kind cannot be in such a state, or do
+/// not show it.
 pub(super) type Prepare = fn(&State, &Path) -> Option<Prepared>;
 
 pub(super) const KINDS: [(&str, Prepare); 9] = [
@@ -49,8 +52,16 @@ impl State {
     }
 
     fn all(&self) -> impl Iterator<Item = One> {
-        let neighbour = OK.backups.iter().filter(|_| self.has_neighbour).map(|one| ("blog", one));
-        let all = self.backups.iter().map(|one| (self.item, one)).chain(neighbour);
+        let neighbour = OK
+            .backups
+            .iter()
+            .filter(|_| self.has_neighbour)
+            .map(|one| ("blog", one));
+        let all = self
+            .backups
+            .iter()
+            .map(|one| (self.item, one))
+            .chain(neighbour);
         all.map(|(item, (hours, made))| (item, NOON - hours * 3600, *made))
     }
 
@@ -60,7 +71,8 @@ impl State {
 
     /// The backups of a tool that makes one of each part.
     fn by_part(&self) -> impl Iterator<Item = One> {
-        self.all().flat_map(|one| self.parts(one).map(move |part| (part, one.1, one.2)))
+        self.all()
+            .flat_map(|one| self.parts(one).map(move |part| (part, one.1, one.2)))
     }
 }
 
@@ -87,14 +99,26 @@ fn files(state: &State, root: &Path) -> Option<Prepared> {
         _ => fs::create_dir_all(root.join("dumps")).unwrap(),
     }
     for one @ (_, time, made) in state.by_part().filter(|_| state.is_readable()) {
-        write(&root.join("dumps").join(dump(one)), &"x".repeat(made.bytes().try_into().unwrap()), time);
+        write(
+            &root.join("dumps").join(dump(one)),
+            &"x".repeat(made.bytes().try_into().unwrap()),
+            time,
+        );
     }
     Some(("files: {newest-in: /dumps}".to_owned(), None))
 }
 
 /// A snapshot keeps the name that its host or folder had.
 fn named_as_then((item, time, made): One) -> One {
-    (if item == "store" && time < NOON - DAY { OK.item } else { item }, time, made)
+    (
+        if item == "store" && time < NOON - DAY {
+            OK.item
+        } else {
+            item
+        },
+        time,
+        made,
+    )
 }
 
 fn secret(root: &Path, text: &str) -> String {
@@ -119,17 +143,35 @@ fn restic(state: &State, root: &Path) -> Option<Prepared> {
             "backup_start": rfc(time - 600), "backup_end": rfc(time), "total_files_processed": made.files(),
             "total_bytes_processed": made.bytes(), "data_added": if made == Unchanged { 0 } else { made.bytes() },
         });
-        let paths: Vec<String> = state.parts(one).map(|part| format!("/srv/{part}")).collect();
-        let snapshot = json!({"time": rfc(time - 600), "hostname": item, "paths": paths, "summary": summary});
+        let paths: Vec<String> = state
+            .parts(one)
+            .map(|part| format!("/srv/{part}"))
+            .collect();
+        let snapshot =
+            json!({"time": rfc(time - 600), "hostname": item, "paths": paths, "summary": summary});
         let bytes = encrypt(&KEY, snapshot.to_string().as_bytes());
-        fs::write(repository.join(format!("snapshots/{}", Id::of(&bytes))), bytes).unwrap();
+        fs::write(
+            repository.join(format!("snapshots/{}", Id::of(&bytes))),
+            bytes,
+        )
+        .unwrap();
     }
     if state.store == Store::Unmounted {
         fs::remove_dir_all(&repository).unwrap();
         fs::create_dir(&repository).unwrap();
     }
-    let password = secret(root, if state.store == Store::Refusing { "wrong" } else { "right" });
-    Some((format!("restic: {{repository: /restic, password-file: {password}}}"), None))
+    let password = secret(
+        root,
+        if state.store == Store::Refusing {
+            "wrong"
+        } else {
+            "right"
+        },
+    );
+    Some((
+        format!("restic: {{repository: /restic, password-file: {password}}}"),
+        None,
+    ))
 }
 
 /// A kopia server names only the newest snapshot of each source.
@@ -138,19 +180,36 @@ fn kopia(state: &State, root: &Path) -> Option<Prepared> {
         return None;
     }
     let source = |(part, time, made): One| {
-        let (errors, cached) = (u8::from(made == Partial), if made == Unchanged { made.files() } else { 0 });
+        let (errors, cached) = (
+            u8::from(made == Partial),
+            if made == Unchanged { made.files() } else { 0 },
+        );
         let stats = json!({"totalSize": made.bytes(), "fileCount": made.files() - cached, "cachedFiles": cached, "errorCount": errors});
-        let root = json!({"summ": {"size": made.bytes(), "files": made.files(), "numFailed": errors}});
+        let root =
+            json!({"summ": {"size": made.bytes(), "files": made.files(), "numFailed": errors}});
         let snapshot = json!({"startTime": rfc(time - 600), "endTime": rfc(time), "stats": stats, "rootEntry": root});
         let name = json!({"host": "odin", "userName": "root", "path": format!("/srv/{part}")});
-        (part, json!({"source": name, "status": "IDLE", "lastSnapshot": snapshot}))
+        (
+            part,
+            json!({"source": name, "status": "IDLE", "lastSnapshot": snapshot}),
+        )
     };
     let newest: BTreeMap<&str, Value> = state.by_part().map(named_as_then).map(source).collect();
     let answer = json!({"sources": newest.into_values().collect::<Vec<_>>()}).to_string();
-    let status = if state.is_readable() { "200 OK" } else { "403 Forbidden" };
+    let status = if state.is_readable() {
+        "200 OK"
+    } else {
+        "403 Forbidden"
+    };
     let server = Fake::start(move |_| response(status, "", &answer));
     let credentials = secret(root, "KOPIA_USERNAME=control\nKOPIA_PASSWORD=right\n");
-    Some((format!("kopia: {{server: '{}', credentials-file: {credentials}}}", server.url), None))
+    Some((
+        format!(
+            "kopia: {{server: '{}', credentials-file: {credentials}}}",
+            server.url
+        ),
+        None,
+    ))
 }
 
 fn s3(state: &State, _: &Path) -> Option<Prepared> {
@@ -166,9 +225,18 @@ fn s3(state: &State, _: &Path) -> Option<Prepared> {
         );
     }
     let (status, body) = match state.store {
-        Store::Readable => ("200 OK", format!("<ListBucketResult>{objects}</ListBucketResult>")),
-        Store::Refusing => ("403 Forbidden", "<Error><Code>AccessDenied</Code></Error>".to_owned()),
-        Store::Unmounted => ("404 Not Found", "<Error><Code>NoSuchBucket</Code></Error>".to_owned()),
+        Store::Readable => (
+            "200 OK",
+            format!("<ListBucketResult>{objects}</ListBucketResult>"),
+        ),
+        Store::Refusing => (
+            "403 Forbidden",
+            "<Error><Code>AccessDenied</Code></Error>".to_owned(),
+        ),
+        Store::Unmounted => (
+            "404 Not Found",
+            "<Error><Code>NoSuchBucket</Code></Error>".to_owned(),
+        ),
     };
     let server = Fake::start(move |_| response(status, "", &body));
     Some((format!("s3: {{bucket: 's3:{}/dumps'}}", server.url), None))
@@ -180,11 +248,17 @@ fn zfs(state: &State, _: &Path) -> Option<Prepared> {
     }
     let kernel = fake::Fake::new(&["tank"]);
     kernel.fill("tank", 0);
-    state.items().for_each(|item| kernel.fill(&format!("tank/{item}"), 1000));
+    state
+        .items()
+        .for_each(|item| kernel.fill(&format!("tank/{item}"), 1000));
     for (part, time, _) in state.by_part() {
         let hours = i64::try_from((NOON - time) / 3600).unwrap();
         kernel.fill(&format!("tank/{part}"), 1000);
-        kernel.snapshot(&format!("tank/{part}"), &format!("autosnap_2026-12-18_{hours}_daily"), hours);
+        kernel.snapshot(
+            &format!("tank/{part}"),
+            &format!("autosnap_2026-12-18_{hours}_daily"),
+            hours,
+        );
     }
     match state.store {
         Store::Readable => {}
@@ -192,13 +266,22 @@ fn zfs(state: &State, _: &Path) -> Option<Prepared> {
         Store::Unmounted => kernel.set_imported("tank", false),
     }
     // The section of another source, because that of `zfs` would start a child process.
-    Some(("runs: {}".to_owned(), Some(source(&kernel, "{dataset: tank, recursive: true}"))))
+    Some((
+        "runs: {}".to_owned(),
+        Some(source(&kernel, "{dataset: tank, recursive: true}")),
+    ))
 }
 
 /// An API server with these lists, or one that refuses.
 fn cluster(state: &State, root: &Path, lists: &[(&'static str, Value)]) -> Option<String> {
-    let lists: Vec<_> = lists.iter().map(|(name, items)| (*name, json!({"items": items}).to_string())).collect();
-    let lists: Vec<_> = lists.iter().map(|(name, list)| (*name, list.as_str())).collect();
+    let lists: Vec<_> = lists
+        .iter()
+        .map(|(name, items)| (*name, json!({"items": items}).to_string()))
+        .collect();
+    let lists: Vec<_> = lists
+        .iter()
+        .map(|(name, list)| (*name, list.as_str()))
+        .collect();
     let server = match state.store {
         Store::Readable => ApiServer::with(&lists),
         Store::Refusing => ApiServer::start(|_| api_response(403, "{}")),
@@ -209,7 +292,10 @@ fn cluster(state: &State, root: &Path, lists: &[(&'static str, Value)]) -> Optio
 
 fn claims(state: &State) -> (&'static str, Value) {
     let claim = |name| json!({"metadata": {"name": name, "namespace": "home", "uid": name, "creationTimestamp": rfc(0)}, "spec": {}});
-    ("/persistentvolumeclaims", state.items().chain(["wiki"]).map(claim).collect())
+    (
+        "/persistentvolumeclaims",
+        state.items().chain(["wiki"]).map(claim).collect(),
+    )
 }
 
 fn velero(state: &State, root: &Path) -> Option<Prepared> {
@@ -220,7 +306,8 @@ fn velero(state: &State, root: &Path) -> Option<Prepared> {
             _ => "Completed",
         };
         // Backups keep the name that their Schedule had.
-        let labels = json!({"velero.io/schedule-name": if item == state.item { OK.item } else { item }});
+        let labels =
+            json!({"velero.io/schedule-name": if item == state.item { OK.item } else { item }});
         json!({
             "metadata": {"name": format!("{item}-{time}"), "uid": format!("{item}-{time}"), "creationTimestamp": rfc(time), "labels": labels},
             "status": {
@@ -230,7 +317,10 @@ fn velero(state: &State, root: &Path) -> Option<Prepared> {
         })
     };
     let volume = |(item, time, made): One, part: &str| {
-        let (labels, bytes) = (json!({"velero.io/backup-uid": format!("{item}-{time}")}), made.bytes());
+        let (labels, bytes) = (
+            json!({"velero.io/backup-uid": format!("{item}-{time}")}),
+            made.bytes(),
+        );
         json!({
             "metadata": {"name": part, "creationTimestamp": rfc(time), "labels": labels, "annotations": {"velero.io/pvc-name": part}},
             "spec": {"pod": {"namespace": "home", "name": part}, "volume": "data"},
@@ -247,12 +337,18 @@ fn velero(state: &State, root: &Path) -> Option<Prepared> {
         ("/backupstoragelocations", json!([])),
         (
             "/podvolumebackups",
-            state.all().flat_map(|one| state.parts(one).map(move |part| volume(one, part))).collect(),
+            state
+                .all()
+                .flat_map(|one| state.parts(one).map(move |part| volume(one, part)))
+                .collect(),
         ),
         ("/datauploads", json!([])),
         claims(state),
     ];
-    Some((format!("velero: {{kubeconfig: {}}}", cluster(state, root, &lists)?), None))
+    Some((
+        format!("velero: {{kubeconfig: {}}}", cluster(state, root, &lists)?),
+        None,
+    ))
 }
 
 fn cronjobs(state: &State, root: &Path) -> Option<Prepared> {
@@ -275,9 +371,22 @@ fn cronjobs(state: &State, root: &Path) -> Option<Prepared> {
         })
     };
     // The Jobs of a CronJob are deleted with it.
-    let jobs = state.all().filter(|_| state.item == OK.item).map(job).collect();
-    let lists = [("/cronjobs", state.items().map(cronjob).collect()), ("/jobs", jobs)];
-    Some((format!("cronjobs: {{selector: backup=yes, kubeconfig: {}}}", cluster(state, root, &lists)?), None))
+    let jobs = state
+        .all()
+        .filter(|_| state.item == OK.item)
+        .map(job)
+        .collect();
+    let lists = [
+        ("/cronjobs", state.items().map(cronjob).collect()),
+        ("/jobs", jobs),
+    ];
+    Some((
+        format!(
+            "cronjobs: {{selector: backup=yes, kubeconfig: {}}}",
+            cluster(state, root, &lists)?
+        ),
+        None,
+    ))
 }
 
 fn volumesnapshots(state: &State, root: &Path) -> Option<Prepared> {
@@ -294,13 +403,24 @@ fn volumesnapshots(state: &State, root: &Path) -> Option<Prepared> {
             "spec": {"source": {"persistentVolumeClaimName": part}}, "status": status,
         })
     };
-    let lists = [("/volumesnapshots", state.by_part().map(snapshot).collect()), claims(state)];
-    Some((format!("volumesnapshots: {{kubeconfig: {}}}", cluster(state, root, &lists)?), None))
+    let lists = [
+        ("/volumesnapshots", state.by_part().map(snapshot).collect()),
+        claims(state),
+    ];
+    Some((
+        format!(
+            "volumesnapshots: {{kubeconfig: {}}}",
+            cluster(state, root, &lists)?
+        ),
+        None,
+    ))
 }
 
 fn runs(state: &State, root: &Path) -> Option<Prepared> {
-    let is_one_job =
-        !state.has_neighbour && !state.is_paused && state.item == OK.item && state.store != Store::Unmounted;
+    let is_one_job = !state.has_neighbour
+        && !state.is_paused
+        && state.item == OK.item
+        && state.store != Store::Unmounted;
     if state.has(&[Empty, Small, Tiny, NoBytes, Lacking]) || !is_one_job {
         return None;
     }
@@ -314,7 +434,11 @@ fn runs(state: &State, root: &Path) -> Option<Prepared> {
             Partial => 23,
             _ => 12,
         };
-        history.start(Event::Backup, "rsync", at(time)).unwrap().end(exit_code, at(time)).unwrap();
+        history
+            .start(Event::Backup, "rsync", at(time))
+            .unwrap()
+            .end(exit_code, at(time))
+            .unwrap();
     }
     Some(("runs: {}".to_owned(), None))
 }

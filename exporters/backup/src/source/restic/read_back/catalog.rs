@@ -1,7 +1,7 @@
 //! Pure: what is kept of a repository's index, in a bounded amount of memory.
 //!
-//! Every tree has its place here. Of the chunks, which may be many millions, a Bloom filter says whether they exist, and only a
-//! rotating share has its place: samples are drawn from those.
+//! Every tree has its place here. Of the chunks, which may be many millions, a Bloom filter says
+//! whether they exist, and only a rotating share has its place: samples are drawn from those.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,8 @@ pub(super) const MOST_TREES: usize = 600_000;
 const MOST_CHUNKS: usize = 100_000;
 /// 8 MB.
 const MOST_PACKS: usize = 250_000;
-/// A missing chunk is overlooked once in 100,000 times among a million, and once in 25 times among ten million.
+/// A missing chunk is overlooked once in 100,000 times among a million, and once in 25 times among
+/// ten million.
 const LARGEST_FILTER: usize = 8 << 20;
 const SMALLEST_FILTER: usize = 64 << 10;
 /// The bits of the filter for each chunk.
@@ -44,9 +45,12 @@ pub(super) struct Catalog {
 }
 
 impl Catalog {
-    /// For an index of so many bytes, of which a blob takes at least 40. `seed` chooses the share of the chunks.
+    /// For an index of so many bytes, of which a blob takes at least 40. `seed` chooses the share
+    /// of the chunks.
     pub(super) fn new(index_bytes: u64, seed: u64, pinned: &BTreeSet<Id>) -> Catalog {
-        let filter = usize::try_from(index_bytes).unwrap_or(usize::MAX).clamp(SMALLEST_FILTER, LARGEST_FILTER);
+        let filter = usize::try_from(index_bytes)
+            .unwrap_or(usize::MAX)
+            .clamp(SMALLEST_FILTER, LARGEST_FILTER);
         Catalog {
             packs: Vec::new(),
             trees: Vec::new(),
@@ -60,7 +64,9 @@ impl Catalog {
 
     /// Whether it takes no more blobs.
     pub(super) fn is_full(&self) -> bool {
-        self.trees.len() >= MOST_TREES || self.packs.len() >= MOST_PACKS || self.chunks.len() > MOST_CHUNKS
+        self.trees.len() >= MOST_TREES
+            || self.packs.len() >= MOST_PACKS
+            || self.chunks.len() > MOST_CHUNKS
     }
 
     pub(super) fn add(&mut self, pack: Id, entry: Entry) {
@@ -78,7 +84,13 @@ impl Catalog {
         }
         let pack = u32::try_from(self.packs.len() - 1).unwrap_or(u32::MAX);
         let is_compressed = entry.uncompressed_length > Some(0);
-        let place = Place { blob, pack, offset: entry.offset, length: entry.length, is_compressed };
+        let place = Place {
+            blob,
+            pack,
+            offset: entry.offset,
+            length: entry.length,
+            is_compressed,
+        };
         match entry.kind {
             Kind::Tree => self.trees.push(place),
             Kind::Data => self.chunks.push(place),
@@ -112,7 +124,14 @@ impl Catalog {
 
     /// The copies of a blob, each with its pack.
     pub(super) fn places(&self, kind: Kind, blob: Id) -> impl Iterator<Item = (Id, Place)> {
-        let (all, blob) = (if kind == Kind::Tree { &self.trees } else { &self.chunks }, blob.short());
+        let (all, blob) = (
+            if kind == Kind::Tree {
+                &self.trees
+            } else {
+                &self.chunks
+            },
+            blob.short(),
+        );
         let copies = all[all.partition_point(|place| place.blob < blob)..].iter();
         copies
             .take_while(move |place| place.blob == blob)
@@ -122,7 +141,12 @@ impl Catalog {
 
 /// The bytes and bits for a chunk in a filter of so many bytes.
 fn bits(chunk: &Id, bytes: usize) -> impl Iterator<Item = (usize, u8)> {
-    chunk.words().take(HASHES).map(move |word| (usize::try_from(word / 8).unwrap_or(0) % bytes, 1 << (word % 8)))
+    chunk.words().take(HASHES).map(move |word| {
+        (
+            usize::try_from(word / 8).unwrap_or(0) % bytes,
+            1 << (word % 8),
+        )
+    })
 }
 
 #[cfg(test)]
@@ -131,15 +155,33 @@ mod tests {
 
     #[test]
     fn of_very_many_chunks_all_are_known_and_a_share_can_be_read() {
-        let ids: Vec<Id> = (0..=MOST_CHUNKS + 100).map(|number| Id::of(&number.to_be_bytes())).collect();
+        let ids: Vec<Id> = (0..=MOST_CHUNKS + 100)
+            .map(|number| Id::of(&number.to_be_bytes()))
+            .collect();
         let (absent, stored) = ids.split_at(100);
         let mut catalog = Catalog::new(4_000_000, 7, &stored[..20].iter().copied().collect());
         for id in stored {
-            catalog.add(ids[0], Entry { id: *id, kind: Kind::Data, offset: 0, length: 1, uncompressed_length: None });
+            catalog.add(
+                ids[0],
+                Entry {
+                    id: *id,
+                    kind: Kind::Data,
+                    offset: 0,
+                    length: 1,
+                    uncompressed_length: None,
+                },
+            );
         }
         catalog.sort();
-        assert!(stored.iter().all(|id| catalog.has_chunk(*id)) && !absent.iter().any(|id| catalog.has_chunk(*id)));
-        assert!(stored[..20].iter().all(|id| catalog.places(Kind::Data, *id).count() == 1));
+        assert!(
+            stored.iter().all(|id| catalog.has_chunk(*id))
+                && !absent.iter().any(|id| catalog.has_chunk(*id))
+        );
+        assert!(
+            stored[..20]
+                .iter()
+                .all(|id| catalog.places(Kind::Data, *id).count() == 1)
+        );
         assert!((45_000..55_000).contains(&catalog.chunks.len()) && !catalog.is_full());
     }
 }

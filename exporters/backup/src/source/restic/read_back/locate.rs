@@ -1,7 +1,8 @@
 //! Where a path of the host is in the tree of a snapshot.
 //!
-//! A snapshot names absolute paths, but its tree has them as they were typed. After `cd /srv`, `restic backup photos` stores
-//! `/srv/photos` as `/photos`, and `restic backup .` stores `/srv` as `/`.
+//! A snapshot names absolute paths, but its tree has them as they were typed. After `cd /srv`,
+//! `restic backup photos` stores `/srv/photos` as `/photos`, and `restic backup .` stores `/srv` as
+//! `/`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -44,30 +45,57 @@ pub(super) struct Locator<'a> {
 }
 
 fn names(path: &str) -> impl Iterator<Item = &[u8]> {
-    path.split('/').filter(|name| !name.is_empty()).map(str::as_bytes)
+    path.split('/')
+        .filter(|name| !name.is_empty())
+        .map(str::as_bytes)
 }
 
 impl<'a> Locator<'a> {
     /// `asked` has all paths that will be looked for.
-    pub(super) fn new(root: Id, given: &'a [String], asked: impl Iterator<Item = &'a str>) -> Locator<'a> {
+    pub(super) fn new(
+        root: Id,
+        given: &'a [String],
+        asked: impl Iterator<Item = &'a str>,
+    ) -> Locator<'a> {
         let given_names = given.iter().flat_map(|path| names(path)).collect();
-        Locator { root, given, given_names, asked_names: asked.flat_map(names).collect(), listings: BTreeMap::new() }
+        Locator {
+            root,
+            given,
+            given_names,
+            asked_names: asked.flat_map(names).collect(),
+            listings: BTreeMap::new(),
+        }
     }
 
-    pub(super) fn find(&mut self, repository: &mut Repository<'_, '_>, path: &str) -> Result<Found, Stop> {
-        let Some(given) = root_of(path, self.given) else { return Ok(MISSING) };
+    pub(super) fn find(
+        &mut self,
+        repository: &mut Repository<'_, '_>,
+        path: &str,
+    ) -> Result<Found, Stop> {
+        let Some(given) = root_of(path, self.given) else {
+            return Ok(MISSING);
+        };
         let start = self.find_given(repository, given)?;
         self.descend(repository, start, &path[given.len()..])
     }
 
-    fn find_given(&mut self, repository: &mut Repository<'_, '_>, given: &str) -> Result<Found, Stop> {
-        let (root, has_dot) = (Found::Folder(self.root), self.listing(repository, self.root)?.has_strays);
+    fn find_given(
+        &mut self,
+        repository: &mut Repository<'_, '_>,
+        given: &str,
+    ) -> Result<Found, Stop> {
+        let (root, has_dot) = (
+            Found::Folder(self.root),
+            self.listing(repository, self.root)?.has_strays,
+        );
         if has_dot && self.given.len() == 1 {
             return Ok(root);
         }
         for (start, _) in given.match_indices('/') {
             let typed = &given[start..];
-            let is_of_other = |other: &String| other != given && names(other).zip(names(typed)).all(|(a, b)| a == b);
+            let is_of_other = |other: &String| {
+                other != given && names(other).zip(names(typed)).all(|(a, b)| a == b)
+            };
             if start == 0 || !self.given.iter().any(is_of_other) {
                 let found = self.descend(repository, root, typed)?;
                 if found != MISSING {
@@ -75,10 +103,19 @@ impl<'a> Locator<'a> {
                 }
             }
         }
-        Ok(if has_dot && !self.given.iter().any(|other| other == "/") { root } else { MISSING })
+        Ok(if has_dot && !self.given.iter().any(|other| other == "/") {
+            root
+        } else {
+            MISSING
+        })
     }
 
-    fn descend(&mut self, repository: &mut Repository<'_, '_>, mut found: Found, path: &str) -> Result<Found, Stop> {
+    fn descend(
+        &mut self,
+        repository: &mut Repository<'_, '_>,
+        mut found: Found,
+        path: &str,
+    ) -> Result<Found, Stop> {
         for name in names(path) {
             found = match found {
                 Found::Folder(tree) => {
@@ -102,9 +139,17 @@ impl<'a> Locator<'a> {
                     entries.insert(node.name.clone(), found(repository, &node));
                 }
             })?;
-            let failed = |why| Listing { entries: BTreeMap::new(), others: Found::Other(why), has_strays: false };
+            let failed = |why| Listing {
+                entries: BTreeMap::new(),
+                others: Found::Other(why),
+                has_strays: false,
+            };
             let listing = match loaded {
-                Loaded::Intact => Listing { entries, others: MISSING, has_strays },
+                Loaded::Intact => Listing {
+                    entries,
+                    others: MISSING,
+                    has_strays,
+                },
                 Loaded::Damaged => failed(Presence::Damaged),
                 Loaded::Skipped => failed(Presence::Unread),
             };
@@ -115,11 +160,17 @@ impl<'a> Locator<'a> {
 }
 
 fn found(repository: &Repository<'_, '_>, node: &Node) -> Found {
-    match (node.kind, node.subtree, node.content.as_deref().unwrap_or_default()) {
+    match (
+        node.kind,
+        node.subtree,
+        node.content.as_deref().unwrap_or_default(),
+    ) {
         (Kind::Dir, Some(tree), _) => Found::Folder(tree),
         (Kind::Symlink, ..) => Found::Link,
         (_, _, []) => MISSING,
-        (_, _, chunks) if chunks.iter().all(|chunk| repository.has_chunk(*chunk)) => Found::Other(Presence::Stored),
+        (_, _, chunks) if chunks.iter().all(|chunk| repository.has_chunk(*chunk)) => {
+            Found::Other(Presence::Stored)
+        }
         _ => Found::Other(Presence::Damaged),
     }
 }

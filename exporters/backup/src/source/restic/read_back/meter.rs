@@ -44,18 +44,32 @@ pub(super) struct Meter<'a> {
 
 impl<'a> Meter<'a> {
     pub(super) fn new(store: &'a mut dyn Store, is_server: bool, allowed: u64) -> Meter<'a> {
-        Meter { store, is_server, began: Timestamp::now(), allowed, used: 0 }
+        Meter {
+            store,
+            is_server,
+            began: Timestamp::now(),
+            allowed,
+            used: 0,
+        }
     }
 
     /// What a request for so many bytes counts as.
     pub(super) fn cost(&self, bytes: u64) -> u64 {
-        if self.is_server { bytes.max(REQUEST) } else { bytes }
+        if self.is_server {
+            bytes.max(REQUEST)
+        } else {
+            bytes
+        }
     }
 
     /// Fails unless so many bytes are left.
     pub(super) fn require(&self, bytes: u64) -> Result<(), Stop> {
         let needed = self.used.saturating_add(bytes);
-        if needed > self.allowed { Err(Stop::Limit(needed)) } else { Ok(()) }
+        if needed > self.allowed {
+            Err(Stop::Limit(needed))
+        } else {
+            Ok(())
+        }
     }
 
     pub(super) fn time_left(&self) -> Duration {
@@ -78,13 +92,20 @@ impl<'a> Meter<'a> {
         self.charge(0)?;
         let entries = list(self.store)?;
         if self.is_server {
-            self.used += (LISTED * u64::try_from(entries.len()).unwrap_or(0)).saturating_sub(REQUEST);
+            self.used +=
+                (LISTED * u64::try_from(entries.len()).unwrap_or(0)).saturating_sub(REQUEST);
         }
         Ok(entries)
     }
 
-    /// A part of a file; `None` if the file is gone, is too short, or has a bad sector. The caller limits `length`.
-    pub(super) fn get(&mut self, name: &str, offset: u64, length: u64) -> Result<Option<Vec<u8>>, Stop> {
+    /// A part of a file; `None` if the file is gone, is too short, or has a bad sector. The caller
+    /// limits `length`.
+    pub(super) fn get(
+        &mut self,
+        name: &str,
+        offset: u64,
+        length: u64,
+    ) -> Result<Option<Vec<u8>>, Stop> {
         self.charge(length)?;
         let whole = usize::try_from(length).unwrap_or(0);
         let mut bytes = Vec::with_capacity(whole);
@@ -94,7 +115,9 @@ impl<'a> Meter<'a> {
                 Ok(piece) if piece.len() == asked => bytes.extend_from_slice(&piece),
                 Ok(_) => return Ok(None),
                 Err(failure) if failure.kind == FailureKind::Absent => return Ok(None),
-                Err(failure) if failure.kind == FailureKind::Refused && !self.is_server => return Ok(None),
+                Err(failure) if failure.kind == FailureKind::Refused && !self.is_server => {
+                    return Ok(None);
+                }
                 Err(failure) => return Err(failure.into()),
             }
         }
@@ -119,6 +142,8 @@ impl Phase {
 
     pub(super) fn allows(&self, meter: &Meter<'_>, bytes: u64) -> bool {
         let cost = meter.cost(bytes);
-        meter.used + cost <= self.last_byte && meter.require(cost).is_ok() && meter.time_left() > self.time_left
+        meter.used + cost <= self.last_byte
+            && meter.require(cost).is_ok()
+            && meter.time_left() > self.time_left
     }
 }

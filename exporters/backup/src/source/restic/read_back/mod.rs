@@ -1,6 +1,8 @@
-//! Reading back: whether the newest snapshots have each claim, dataset and path, and whether a sample of their files is intact.
+//! Reading back: whether the newest snapshots have each claim, dataset and path, and whether a
+//! sample of their files is intact.
 //!
-//! This file decides when. [`subject`] says what is looked for, [`examine`] does it, and [`proof`] keeps the result.
+//! This file decides when. [`subject`] says what is looked for, [`examine`] does it, and [`proof`]
+//! keeps the result.
 
 use gjallarhorn_service::FailureKind;
 use gjallarhorn_service::failure::chain;
@@ -75,7 +77,8 @@ impl Reader {
         }
     }
 
-    /// Reads back what is due, and returns all that is known. `good` has the good snapshots of each item.
+    /// Reads back what is due, and returns all that is known. `good` has the good snapshots of each
+    /// item.
     pub(super) fn update(
         &mut self,
         opened: Opened<'_>,
@@ -85,14 +88,20 @@ impl Reader {
     ) -> ReadBack {
         if self.per_day == 0 {
             let obstacle = Some("`read-back-per-day` is 0".to_owned());
-            return ReadBack { progress: Progress::Off, obstacle, ..ReadBack::default() };
+            return ReadBack {
+                progress: Progress::Off,
+                obstacle,
+                ..ReadBack::default()
+            };
         }
         if self.stored.is_none() {
             self.load();
         }
         let (mut subjects, now) = (subject::all(good, wanted, &mut self.links), now.as_second());
         self.proofs.tidy(&subjects, now);
-        let is_due = subjects.iter().any(|subject| self.proofs.is_due(subject, now));
+        let is_due = subjects
+            .iter()
+            .any(|subject| self.proofs.is_due(subject, now));
         if !is_due && !self.proofs.has_damage() {
             self.obstacle = None;
         } else if !self.pause.contains(&now) || (is_due && self.obstacle.is_none()) {
@@ -106,17 +115,49 @@ impl Reader {
         self.report(&subjects)
     }
 
-    fn examine(&mut self, opened: Opened<'_>, subjects: &[Subject<'_>], wanted: &Wanted, now: i64) -> Result<(), Stop> {
+    fn examine(
+        &mut self,
+        opened: Opened<'_>,
+        subjects: &[Subject<'_>],
+        wanted: &Wanted,
+        now: i64,
+    ) -> Result<(), Stop> {
         let _turn = Turn::take().ok_or(Stop::Later)?;
         let Opened { store, key, listed } = opened;
-        let mut meter = Meter::new(store, self.is_server, self.per_day.saturating_sub(self.proofs.bytes));
-        let boundaries = wanted.boundaries.iter().map(|path| self.links.place(path)).collect();
-        let (examination, known) =
-            (Examination { key, listed, boundaries, per_day: self.per_day, now }, self.proofs.damage.clone());
+        let mut meter = Meter::new(
+            store,
+            self.is_server,
+            self.per_day.saturating_sub(self.proofs.bytes),
+        );
+        let boundaries = wanted
+            .boundaries
+            .iter()
+            .map(|path| self.links.place(path))
+            .collect();
+        let (examination, known) = (
+            Examination {
+                key,
+                listed,
+                boundaries,
+                per_day: self.per_day,
+                now,
+            },
+            self.proofs.damage.clone(),
+        );
         let outcome = examination.run(&mut meter, subjects, &mut self.proofs);
         self.proofs.bytes = self.proofs.bytes.saturating_add(meter.used);
-        for damage in self.proofs.damage.iter().flatten().filter(|new| !known.iter().flatten().any(|old| old == *new)) {
-            tracing::warn!(repository = self.location, damage, "reading back found damage");
+        for damage in self
+            .proofs
+            .damage
+            .iter()
+            .flatten()
+            .filter(|new| !known.iter().flatten().any(|old| old == *new))
+        {
+            tracing::warn!(
+                repository = self.location,
+                damage,
+                "reading back found damage"
+            );
         }
         outcome
     }
@@ -126,15 +167,24 @@ impl Reader {
         let longer = (2 * (self.pause.end - self.pause.start)).clamp(FIRST_PAUSE, LONGEST_PAUSE);
         let (pause, obstacle) = match outcome {
             Ok(()) => (if self.proofs.has_damage() { longer } else { 0 }, None),
-            Err(Stop::Later) => {
-                (0, Some((Progress::Waiting, "the repository is changing, or another one is being read".to_owned())))
-            }
+            Err(Stop::Later) => (
+                0,
+                Some((
+                    Progress::Waiting,
+                    "the repository is changing, or another one is being read".to_owned(),
+                )),
+            ),
             Err(Stop::Limit(needed)) => {
                 let limit = bytes(self.per_day);
                 let why = if needed > self.per_day {
-                    format!("it needs more than {}; raise `read-back-per-day` from {limit}", bytes(needed))
+                    format!(
+                        "it needs more than {}; raise `read-back-per-day` from {limit}",
+                        bytes(needed)
+                    )
                 } else {
-                    format!("too little is left of {limit} (`read-back-per-day`); it goes on at 00:00 UTC")
+                    format!(
+                        "too little is left of {limit} (`read-back-per-day`); it goes on at 00:00 UTC"
+                    )
                 };
                 (86_400 - now % 86_400, Some((Progress::Limit, why)))
             }
@@ -151,9 +201,16 @@ impl Reader {
     fn report(&self, subjects: &[Subject<'_>]) -> ReadBack {
         let content = |subject: &Subject<'_>| {
             let proof = self.proofs.newest(&subject.series).map(|(_, proof)| proof);
-            let presence = |path| proof.and_then(|proof| proof.folders.get(path)).copied().unwrap_or(Presence::Unread);
-            let folders =
-                subject.folders.iter().map(|folder| (folder.wanted.path.clone(), presence(&folder.wanted.path)));
+            let presence = |path| {
+                proof
+                    .and_then(|proof| proof.folders.get(path))
+                    .copied()
+                    .unwrap_or(Presence::Unread)
+            };
+            let folders = subject
+                .folders
+                .iter()
+                .map(|folder| (folder.wanted.path.clone(), presence(&folder.wanted.path)));
             Some((paths::folders(subject.newest)?, folders.collect()))
         };
         let (progress, obstacle) = self.obstacle.clone().unzip();
@@ -163,7 +220,11 @@ impl Reader {
             damage: self.proofs.damage.clone(),
             bytes_today: self.proofs.bytes,
             sampled: self.proofs.sampled.clone(),
-            contents: subjects.iter().filter(|subject| !subject.folders.is_empty()).filter_map(content).collect(),
+            contents: subjects
+                .iter()
+                .filter(|subject| !subject.folders.is_empty())
+                .filter_map(content)
+                .collect(),
         }
     }
 
@@ -172,7 +233,10 @@ impl Reader {
         let repository = Id::of(self.location.as_bytes()).short();
         let loaded = self.file.load_or_default::<Proofs>("read-back").ok();
         let loaded = loaded.filter(|proofs| proofs.repository == repository);
-        self.proofs = loaded.unwrap_or_else(|| Proofs { repository, ..Proofs::default() });
+        self.proofs = loaded.unwrap_or_else(|| Proofs {
+            repository,
+            ..Proofs::default()
+        });
         self.stored = Some(self.proofs.clone());
     }
 

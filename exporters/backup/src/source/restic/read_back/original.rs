@@ -1,4 +1,5 @@
-//! Which files of a folder on this machine a snapshot lacks. Only names, sizes and times are read, never a file.
+//! Which files of a folder on this machine a snapshot lacks. Only names, sizes and times are read,
+//! never a file.
 
 use std::collections::BTreeSet;
 use std::fs::{self, DirEntry, Metadata};
@@ -26,7 +27,8 @@ pub(super) fn fingerprint(name: &[u8], kind: Kind) -> u64 {
 /// What the original has, and a snapshot has not.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Lacking {
-    /// The bytes in files that were there when the backup began. A folder that cannot be read counts as one byte.
+    /// The bytes in files that were there when the backup began. A folder that cannot be read
+    /// counts as one byte.
     pub(super) bytes: u64,
     /// The largest file that has changed since, and may have been there.
     pub(super) largest_changed: u64,
@@ -52,7 +54,14 @@ impl Original<'_> {
     }
 
     /// `was_there` is false in a folder that may have been moved here since.
-    fn list(self, folder: &Path, stored: &[u64], depth: u32, was_there: bool, lacking: &mut Lacking) -> Option<()> {
+    fn list(
+        self,
+        folder: &Path,
+        stored: &[u64],
+        depth: u32,
+        was_there: bool,
+        lacking: &mut Lacking,
+    ) -> Option<()> {
         let mut entries = fs::read_dir(folder).ok()?.peekable();
         // A sandbox shows an empty folder in place of the real one.
         lacking.is_uncertain |= entries.peek().is_none() && !stored.is_empty();
@@ -63,7 +72,9 @@ impl Original<'_> {
                 kind if kind.is_file() => Kind::File,
                 _ => continue,
             };
-            let is_stored = stored.binary_search(&fingerprint(entry.file_name().as_bytes(), kind)).is_ok();
+            let is_stored = stored
+                .binary_search(&fingerprint(entry.file_name().as_bytes(), kind))
+                .is_ok();
             if is_stored || !self.is_data(&entry) {
                 continue;
             }
@@ -76,7 +87,8 @@ impl Original<'_> {
                 continue;
             };
             // A new name changes both the entry and its folder.
-            let is_old = was_there && (self.is_unchanged(&metadata) || self.is_unchanged(&fs::metadata(folder).ok()?));
+            let is_old = was_there
+                && (self.is_unchanged(&metadata) || self.is_unchanged(&fs::metadata(folder).ok()?));
             let may_be_old = !self.is_born_since(&metadata);
             if kind == Kind::File {
                 lacking.has_files |= metadata.len() > 0;
@@ -85,23 +97,34 @@ impl Original<'_> {
                 } else if may_be_old {
                     lacking.largest_changed = lacking.largest_changed.max(metadata.len());
                 }
-            } else if self.list(&entry.path(), &[], depth + 1, is_old, lacking).is_none() {
-                (lacking.bytes, lacking.is_uncertain) = (lacking.bytes.max(u64::from(is_old)), true);
+            } else if self
+                .list(&entry.path(), &[], depth + 1, is_old, lacking)
+                .is_none()
+            {
+                (lacking.bytes, lacking.is_uncertain) =
+                    (lacking.bytes.max(u64::from(is_old)), true);
             }
         }
         Some(())
     }
 
     fn is_data(self, entry: &DirEntry) -> bool {
-        !NO_DATA.iter().any(|name| entry.file_name() == *name) && !self.boundaries.contains(&entry.path())
+        !NO_DATA.iter().any(|name| entry.file_name() == *name)
+            && !self.boundaries.contains(&entry.path())
     }
 
     fn is_unchanged(self, metadata: &Metadata) -> bool {
-        (metadata.ctime(), metadata.ctime_nsec()) < (self.began.as_second(), self.began.subsec_nanosecond().into())
+        (metadata.ctime(), metadata.ctime_nsec())
+            < (
+                self.began.as_second(),
+                self.began.subsec_nanosecond().into(),
+            )
     }
 
     /// Not every file system and C library tells it.
     fn is_born_since(self, metadata: &Metadata) -> bool {
-        metadata.created().is_ok_and(|born| Timestamp::try_from(born).is_ok_and(|born| born >= self.began))
+        metadata
+            .created()
+            .is_ok_and(|born| Timestamp::try_from(born).is_ok_and(|born| born >= self.began))
     }
 }

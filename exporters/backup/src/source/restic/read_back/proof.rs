@@ -1,4 +1,5 @@
-//! Pure: what reading back has shown. It is kept over a restart, so that no snapshot is paid for twice.
+//! Pure: what reading back has shown. It is kept over a restart, so that no snapshot is paid for
+//! twice.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,7 +30,8 @@ pub(in super::super) struct Proof {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "kebab-case")]
 pub(in super::super) struct Proofs {
-    /// The hash of its address. A copy at another address has the same snapshots, and may lack their data.
+    /// The hash of its address. A copy at another address has the same snapshots, and may lack
+    /// their data.
     pub(super) repository: u64,
     /// By [`Id::short`].
     pub(super) snapshots: BTreeMap<u64, Proof>,
@@ -48,13 +50,24 @@ pub(in super::super) struct Proofs {
 
 impl Proofs {
     /// The newest of these snapshots, which are given oldest first, that was read back.
-    pub(in super::super) fn newest<'s>(&self, series: &[&'s Stored]) -> Option<(&'s Stored, &Proof)> {
-        series.iter().rev().find_map(|stored| Some((*stored, self.snapshots.get(&stored.id)?)))
+    pub(in super::super) fn newest<'s>(
+        &self,
+        series: &[&'s Stored],
+    ) -> Option<(&'s Stored, &Proof)> {
+        series
+            .iter()
+            .rev()
+            .find_map(|stored| Some((*stored, self.snapshots.get(&stored.id)?)))
     }
 
-    /// Whether the newest of these snapshots that was searched for a path has data there. `None` if that is not known.
+    /// Whether the newest of these snapshots that was searched for a path has data there. `None` if
+    /// that is not known.
     pub(in super::super) fn has_data(&self, series: &[&Stored], path: &str) -> Option<bool> {
-        match series.iter().rev().find_map(|stored| self.snapshots.get(&stored.id)?.paths.get(path))? {
+        match series
+            .iter()
+            .rev()
+            .find_map(|stored| self.snapshots.get(&stored.id)?.paths.get(path))?
+        {
             Presence::Whole | Presence::Stored | Presence::Part => Some(true),
             Presence::Missing => Some(false),
             Presence::Unread | Presence::Damaged => None,
@@ -62,25 +75,38 @@ impl Proofs {
     }
 
     pub(super) fn has_damage(&self) -> bool {
-        self.damage.as_ref().is_some_and(|damage| !damage.is_empty())
+        self.damage
+            .as_ref()
+            .is_some_and(|damage| !damage.is_empty())
     }
 
     /// Whether a snapshot is new, needs another sample, or was not searched for something.
     pub(super) fn is_due(&self, subject: &Subject<'_>, now: i64) -> bool {
         self.snapshots.get(&subject.newest.id).is_none_or(|proof| {
             now.saturating_sub(proof.checked) >= SAMPLE_AFTER
-                || subject.paths.iter().any(|path| !proof.paths.contains_key(*path))
-                || subject.folders.iter().any(|folder| !proof.folders.contains_key(&folder.wanted.path))
+                || subject
+                    .paths
+                    .iter()
+                    .any(|path| !proof.paths.contains_key(*path))
+                || subject
+                    .folders
+                    .iter()
+                    .any(|folder| !proof.folders.contains_key(&folder.wanted.path))
         })
     }
 
     /// Keeps one proof for each job, unless it is too old or the clock was wrong.
     pub(super) fn tidy(&mut self, subjects: &[Subject<'_>], now: i64) {
-        let newest = subjects.iter().filter_map(|subject| self.newest(&subject.series));
+        let newest = subjects
+            .iter()
+            .filter_map(|subject| self.newest(&subject.series));
         let kept: BTreeSet<u64> = newest.map(|(stored, _)| stored.id).collect();
-        let is_valid = |proof: &Proof| (-SAMPLE_AFTER..VALID_FOR).contains(&now.saturating_sub(proof.checked));
-        self.snapshots.retain(|id, proof| kept.contains(id) && is_valid(proof));
-        self.sampled.retain(|item, _| subjects.iter().any(|subject| subject.item == *item));
+        let is_valid =
+            |proof: &Proof| (-SAMPLE_AFTER..VALID_FOR).contains(&now.saturating_sub(proof.checked));
+        self.snapshots
+            .retain(|id, proof| kept.contains(id) && is_valid(proof));
+        self.sampled
+            .retain(|item, _| subjects.iter().any(|subject| subject.item == *item));
         if subjects.is_empty() {
             self.damage = None;
         }

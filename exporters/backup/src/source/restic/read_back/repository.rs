@@ -12,7 +12,8 @@ use crate::parse::restic::tree::Node;
 use crate::parse::restic::{Id, Key, Unreadable};
 use crate::source::store::Entry;
 
-/// A longer index file or blob is not read. Restic's largest index file is that of one pack with 400,000 tiny files.
+/// A longer index file or blob is not read. Restic's largest index file is that of one pack with
+/// 400,000 tiny files.
 const STORED_LIMIT: u64 = 20 << 20;
 const MOST_INDEX_FILES: usize = 20_000;
 /// Some 1.6 TB. More packs are not compared with the index.
@@ -51,7 +52,9 @@ pub(super) fn index_files(meter: &mut Meter<'_>) -> Result<IndexFiles, Stop> {
 
 /// A file that is still being written has another name.
 fn sizes(files: Vec<Entry>) -> impl Iterator<Item = (Id, u64)> {
-    files.into_iter().filter_map(|file| Some((Id::parse(&file.name)?, file.size)))
+    files
+        .into_iter()
+        .filter_map(|file| Some((Id::parse(&file.name)?, file.size)))
 }
 
 fn pack_name(pack: Id) -> String {
@@ -59,7 +62,8 @@ fn pack_name(pack: Id) -> String {
 }
 
 impl<'m, 's> Repository<'m, 's> {
-    /// Reads the index into `catalog`. Its files must be listed before this lists the packs: a backup writes its packs first.
+    /// Reads the index into `catalog`. Its files must be listed before this lists the packs: a
+    /// backup writes its packs first.
     pub(super) fn open(
         meter: &'m mut Meter<'s>,
         key: &'m Key,
@@ -68,10 +72,21 @@ impl<'m, 's> Repository<'m, 's> {
     ) -> Result<Self, Stop> {
         let packs = match meter.list(|store| store.packs(MOST_PACKS)) {
             Err(Stop::Failed(failure)) if failure.kind == FailureKind::Oversized => None,
-            packs => Some(sizes(packs?).map(|(pack, size)| (pack.short(), size)).collect()),
+            packs => Some(
+                sizes(packs?)
+                    .map(|(pack, size)| (pack.short(), size))
+                    .collect(),
+            ),
         };
         let (damaged_files, damaged_blobs) = (BTreeSet::new(), BTreeSet::new());
-        let mut repository = Repository { meter, key, catalog, damaged_files, damaged_blobs, has_damaged_index: false };
+        let mut repository = Repository {
+            meter,
+            key,
+            catalog,
+            damaged_files,
+            damaged_blobs,
+            has_damaged_index: false,
+        };
         for (file, size) in files {
             repository.read_index(*file, *size, packs.as_ref())?;
         }
@@ -79,11 +94,20 @@ impl<'m, 's> Repository<'m, 's> {
         Ok(repository)
     }
 
-    fn read_index(&mut self, file: Id, size: u64, packs: Option<&BTreeMap<u64, u64>>) -> Result<(), Stop> {
+    fn read_index(
+        &mut self,
+        file: Id,
+        size: u64,
+        packs: Option<&BTreeMap<u64, u64>>,
+    ) -> Result<(), Stop> {
         let name = format!("index/{file}");
-        let failed = |kind, why: String| Stop::Failed(Failure::new(kind, "read", name.clone()).because(why));
+        let failed =
+            |kind, why: String| Stop::Failed(Failure::new(kind, "read", name.clone()).because(why));
         if size > STORED_LIMIT {
-            return Err(failed(FailureKind::Oversized, "`restic repair index` makes smaller files".to_owned()));
+            return Err(failed(
+                FailureKind::Oversized,
+                "`restic repair index` makes smaller files".to_owned(),
+            ));
         }
         let mut stored = self.meter.get(&name, 0, size)?.unwrap_or_default();
         let Some(content) = self.key.decrypt_in_place(&mut stored) else {
@@ -100,9 +124,13 @@ impl<'m, 's> Repository<'m, 's> {
                 self.note(pack_name(pack));
             }
         };
-        index::read(content, &mut add).map_err(|error| failed(FailureKind::Malformed, error.to_string()))?;
+        index::read(content, &mut add)
+            .map_err(|error| failed(FailureKind::Malformed, error.to_string()))?;
         if self.catalog.is_full() {
-            return Err(failed(FailureKind::Oversized, format!("too many packs, or more than {MOST_TREES} trees")));
+            return Err(failed(
+                FailureKind::Oversized,
+                format!("too many packs, or more than {MOST_TREES} trees"),
+            ));
         }
         Ok(())
     }
@@ -119,8 +147,14 @@ impl<'m, 's> Repository<'m, 's> {
     }
 
     /// Hands over the entries of a folder. They count only if it is intact.
-    pub(super) fn tree(&mut self, tree: Id, mut each: impl FnMut(&Self, Node)) -> Result<Loaded, Stop> {
-        self.load(Kind::Tree, tree, |repository, blob| blob.nodes(tree, &mut |node| each(repository, node)))
+    pub(super) fn tree(
+        &mut self,
+        tree: Id,
+        mut each: impl FnMut(&Self, Node),
+    ) -> Result<Loaded, Stop> {
+        self.load(Kind::Tree, tree, |repository, blob| {
+            blob.nodes(tree, &mut |node| each(repository, node))
+        })
     }
 
     /// Reads a blob, and compares its hash.
@@ -143,19 +177,27 @@ impl<'m, 's> Repository<'m, 's> {
             if u64::from(place.length) > STORED_LIMIT {
                 return Ok(Loaded::Skipped);
             }
-            let mut stored =
-                self.meter.get(&pack_name(*pack), place.offset.into(), place.length.into())?.unwrap_or_default();
-            let blob = self.key.decrypt_in_place(&mut stored).map(|bytes| Blob::new(bytes, place.is_compressed));
+            let mut stored = self
+                .meter
+                .get(&pack_name(*pack), place.offset.into(), place.length.into())?
+                .unwrap_or_default();
+            let blob = self
+                .key
+                .decrypt_in_place(&mut stored)
+                .map(|bytes| Blob::new(bytes, place.is_compressed));
             match blob.map(|blob| read(self, blob?)) {
                 Some(Ok(())) => return Ok(Loaded::Intact),
                 // Its authentication code is right, so it was written in this way.
-                Some(Err(Unreadable::Oversized(_) | Unreadable::Malformed(_))) => return Ok(Loaded::Skipped),
+                Some(Err(Unreadable::Oversized(_) | Unreadable::Malformed(_))) => {
+                    return Ok(Loaded::Skipped);
+                }
                 Some(Err(Unreadable::Damaged | Unreadable::OtherKey)) | None => {}
             }
         }
         for (pack, _) in places {
             self.note(pack_name(pack));
-            self.damaged_blobs.extend((self.damaged_blobs.len() < MOST_DAMAGED).then_some(id));
+            self.damaged_blobs
+                .extend((self.damaged_blobs.len() < MOST_DAMAGED).then_some(id));
         }
         Ok(Loaded::Damaged)
     }

@@ -19,9 +19,12 @@ pub(super) struct Turn(Timestamp);
 
 impl Turn {
     pub(super) fn take() -> Option<Turn> {
-        let is_taken = |taken: &mut Option<Timestamp>| taken.is_some_and(|since| since.elapsed() < LONGEST_TURN);
-        let (mut taken, waited) =
-            RETURNED.wait_timeout_while(lock(&TAKEN), LONGEST_WAIT, is_taken).unwrap_or_else(PoisonError::into_inner);
+        let is_taken = |taken: &mut Option<Timestamp>| {
+            taken.is_some_and(|since| since.elapsed() < LONGEST_TURN)
+        };
+        let (mut taken, waited) = RETURNED
+            .wait_timeout_while(lock(&TAKEN), LONGEST_WAIT, is_taken)
+            .unwrap_or_else(PoisonError::into_inner);
         (!waited.timed_out()).then(|| Turn(*taken.insert(Timestamp::now())))
     }
 }

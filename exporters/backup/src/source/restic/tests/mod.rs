@@ -40,7 +40,11 @@ impl Content {
     fn folder(&self, folder: &str) -> Vec<Entry> {
         let files = self.files.iter().filter_map(|(name, (bytes, modified))| {
             let name = name.strip_prefix(folder)?.strip_prefix('/')?.to_owned();
-            Some(Entry { name, size: bytes.len().try_into().unwrap(), modified: *modified })
+            Some(Entry {
+                name,
+                size: bytes.len().try_into().unwrap(),
+                modified: *modified,
+            })
         });
         files.collect()
     }
@@ -58,7 +62,10 @@ impl Store for Memory {
         Ok(files)
     }
 
-    fn snapshots_and_locks(&mut self, _: usize) -> Result<(Vec<Entry>, Option<Vec<Entry>>), Failure> {
+    fn snapshots_and_locks(
+        &mut self,
+        _: usize,
+    ) -> Result<(Vec<Entry>, Option<Vec<Entry>>), Failure> {
         let mut content = lock(&self.0);
         content.requests.push(LIST.to_owned());
         Ok((content.folder("snapshots"), Some(content.folder("locks"))))
@@ -70,20 +77,31 @@ impl Store for Memory {
         if let Some(kind) = content.failing.get(name) {
             return Err(Failure::new(*kind, "read", name));
         }
-        let file = content.files.get(name).ok_or_else(|| Failure::new(FailureKind::Absent, "read", name))?;
+        let file = content
+            .files
+            .get(name)
+            .ok_or_else(|| Failure::new(FailureKind::Absent, "read", name))?;
         assert!(file.0.len() <= limit);
         Ok(file.0.clone())
     }
 
     fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
-        Ok(self.get(name, usize::MAX)?.into_iter().skip(offset.try_into().unwrap()).take(length).collect())
+        Ok(self
+            .get(name, usize::MAX)?
+            .into_iter()
+            .skip(offset.try_into().unwrap())
+            .take(length)
+            .collect())
     }
 
     fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
         Ok(self
             .list("data", limit)?
             .into_iter()
-            .map(|pack| Entry { name: pack.name[3..].to_owned(), ..pack })
+            .map(|pack| Entry {
+                name: pack.name[3..].to_owned(),
+                ..pack
+            })
             .collect())
     }
 }
@@ -98,7 +116,9 @@ impl Memory {
     }
 
     fn put(&self, name: &str, bytes: Vec<u8>) {
-        lock(&self.0).files.insert(name.to_owned(), (bytes, Some(at("2026-12-18T03:00:00Z"))));
+        lock(&self.0)
+            .files
+            .insert(name.to_owned(), (bytes, Some(at("2026-12-18T03:00:00Z"))));
     }
 
     fn remove(&self, name: &str) {
@@ -115,7 +135,11 @@ impl Memory {
     }
 
     fn snapshot(&self, time: &str, host: &str, paths: &[&str]) -> String {
-        self.store(&KEY, "snapshots", &json!({"time": time, "hostname": host, "paths": paths, "tags": ["nightly"]}))
+        self.store(
+            &KEY,
+            "snapshots",
+            &json!({"time": time, "hostname": host, "paths": paths, "tags": ["nightly"]}),
+        )
     }
 
     /// The requests since the last call.
@@ -135,12 +159,23 @@ fn source(memory: &Memory, folder: &TempDir, keys: &str) -> Restic {
     let password = folder.path().join("password");
     std::fs::write(&password, "right\n").unwrap();
     std::fs::set_permissions(&password, std::fs::Permissions::from_mode(0o600)).unwrap();
-    let config = format!("repository: /srv/restic\npassword-file: {}\n{keys}", password.display());
-    Restic::new(parse("restic", &config).unwrap(), Box::new(memory.clone()), &paths(folder.path()))
+    let config = format!(
+        "repository: /srv/restic\npassword-file: {}\n{keys}",
+        password.display()
+    );
+    Restic::new(
+        parse("restic", &config).unwrap(),
+        Box::new(memory.clone()),
+        &paths(folder.path()),
+    )
 }
 
 fn paths(folder: &Path) -> Paths {
-    Paths { root: folder.to_owned(), state: folder.join("state"), target: "r".to_owned() }
+    Paths {
+        root: folder.to_owned(),
+        state: folder.join("state"),
+        target: "r".to_owned(),
+    }
 }
 
 fn names(reading: &Reading) -> Vec<&str> {
@@ -155,18 +190,38 @@ fn text(result: Result<Reading, Failure>) -> String {
 fn three_thousand_snapshots_are_read_once() {
     let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
     for number in 0..3000 {
-        let time = at("2026-12-18T03:00:00Z").checked_sub(SignedDuration::from_hours(number)).unwrap();
-        memory.snapshot(&time.to_string(), ["odin", "pi"][usize::try_from(number % 2).unwrap()], &["/home"]);
+        let time = at("2026-12-18T03:00:00Z")
+            .checked_sub(SignedDuration::from_hours(number))
+            .unwrap();
+        memory.snapshot(
+            &time.to_string(),
+            ["odin", "pi"][usize::try_from(number % 2).unwrap()],
+            &["/home"],
+        );
     }
     let mut source = source(&memory, &folder, "");
     let reading = source.read(at(NOW)).unwrap();
     assert_eq!(
-        ["odin:/home", "pi:/home"].map(|item| (reading.items[item].count, reading.items[item].backups.len())),
+        ["odin:/home", "pi:/home"]
+            .map(|item| (reading.items[item].count, reading.items[item].backups.len())),
         [(Some(1500), 13); 2]
     );
     let requests = memory.requests();
-    let count = |prefix: &str| requests.iter().filter(|request| request.starts_with(prefix)).count();
-    assert_eq!((count("LIST"), count("GET keys/"), count("GET snapshots/"), requests.len()), (2, 1, 3000, 3003));
+    let count = |prefix: &str| {
+        requests
+            .iter()
+            .filter(|request| request.starts_with(prefix))
+            .count()
+    };
+    assert_eq!(
+        (
+            count("LIST"),
+            count("GET keys/"),
+            count("GET snapshots/"),
+            requests.len()
+        ),
+        (2, 1, 3000, 3003)
+    );
 
     assert_eq!(source.read(at(NOW)).unwrap(), reading);
     assert_eq!(memory.requests(), [LIST]);
@@ -185,15 +240,29 @@ fn a_damaged_snapshot_is_counted_and_hides_no_other() {
     let good = lock(&memory.0).files[&damaged].0.clone();
     memory.put(&damaged, good[..good.len() - 1].to_vec());
     let unreachable = memory.snapshot("2026-12-17T02:00:00Z", "odin", &["/home"]);
-    lock(&memory.0).failing.insert(unreachable.clone(), FailureKind::Refused);
+    lock(&memory.0)
+        .failing
+        .insert(unreachable.clone(), FailureKind::Refused);
     memory.put("snapshots/0123-tmp-4567", Vec::new());
     let reading = source.read(at(NOW)).unwrap();
-    assert_eq!((reading.unreadable, reading.items["odin:/home"].backups.len()), (Some(2), 1));
+    assert_eq!(
+        (
+            reading.unreadable,
+            reading.items["odin:/home"].backups.len()
+        ),
+        (Some(2), 1)
+    );
     // Restored from another copy of the repository.
     memory.put(&damaged, good);
     lock(&memory.0).failing.clear();
     let reading = source.read(at(NOW)).unwrap();
-    assert_eq!((reading.unreadable, reading.items["odin:/home"].backups.len()), (Some(0), 3));
+    assert_eq!(
+        (
+            reading.unreadable,
+            reading.items["odin:/home"].backups.len()
+        ),
+        (Some(0), 3)
+    );
 }
 
 #[test]
@@ -201,20 +270,30 @@ fn a_store_that_fails_is_no_empty_repository() {
     let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
     let mut source = source(&memory, &folder, "");
     let first = memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
-    for kind in [FailureKind::Refused, FailureKind::Timeout, FailureKind::Denied] {
+    for kind in [
+        FailureKind::Refused,
+        FailureKind::Timeout,
+        FailureKind::Denied,
+    ] {
         lock(&memory.0).failing.insert(first.clone(), kind);
         assert_eq!(source.read(at(NOW)).unwrap_err().kind, kind);
     }
     lock(&memory.0).failing.clear();
     assert_eq!(source.read(at(NOW)).unwrap().unreadable, Some(0));
-    let more: Vec<String> =
-        (1..=11).map(|day| memory.snapshot(&format!("2026-12-{day:02}T02:00:00Z"), "odin", &["/home"])).collect();
-    lock(&memory.0).failing.extend(more.into_iter().map(|name| (name, FailureKind::Refused)));
+    let more: Vec<String> = (1..=11)
+        .map(|day| memory.snapshot(&format!("2026-12-{day:02}T02:00:00Z"), "odin", &["/home"]))
+        .collect();
+    lock(&memory.0)
+        .failing
+        .extend(more.into_iter().map(|name| (name, FailureKind::Refused)));
     assert_eq!(source.read(at(NOW)).unwrap_err().kind, FailureKind::Refused);
     // The disk is not mounted any more.
     lock(&memory.0).files.clear();
     let absent = text(source.read(at(NOW)));
-    assert!(absent.contains("no restic repository; is the disk mounted"), "{absent}");
+    assert!(
+        absent.contains("no restic repository; is the disk mounted"),
+        "{absent}"
+    );
 }
 
 #[test]
@@ -224,7 +303,11 @@ fn quotes_in_the_password_file_may_or_may_not_belong_to_the_password() {
         let mut source = source(&memory, &folder, "");
         std::fs::write(folder.path().join("password"), "'right'\n").unwrap();
         memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
-        assert_eq!(names(&source.read(at(NOW)).unwrap()), ["odin:/home"], "{password}");
+        assert_eq!(
+            names(&source.read(at(NOW)).unwrap()),
+            ["odin:/home"],
+            "{password}"
+        );
     }
 }
 
@@ -234,7 +317,12 @@ fn a_wrong_password_is_tried_once() {
     let mut source = source(&memory, &folder, "");
     memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
     let denied = text(source.read(at(NOW)));
-    assert!(denied.starts_with("open /srv/restic: denied: no key of the repository has the password in /"), "{denied}");
+    assert!(
+        denied.starts_with(
+            "open /srv/restic: denied: no key of the repository has the password in /"
+        ),
+        "{denied}"
+    );
     memory.requests();
     assert_eq!(text(source.read(at(NOW))), denied);
     assert_eq!(memory.requests(), [LIST, "LIST keys"]);
@@ -257,7 +345,10 @@ fn a_new_repository_in_the_same_place_is_opened_anew() {
         &json!({"time": "2026-12-16T02:00:00Z", "hostname": "pi", "paths": ["/home"]}),
     );
     let reading = source.read(at(NOW)).unwrap();
-    assert_eq!((names(&reading), reading.unreadable), (vec!["pi:/home"], Some(0)));
+    assert_eq!(
+        (names(&reading), reading.unreadable),
+        (vec!["pi:/home"], Some(0))
+    );
 }
 
 #[test]
@@ -265,11 +356,18 @@ fn locks_show_what_runs_and_what_was_killed() {
     let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
     let mut source = source(&memory, &folder, "");
     let lock = |time: &str, host: &str, exclusive: bool| {
-        memory.store(&KEY, "locks", &json!({"time": time, "exclusive": exclusive, "hostname": host, "pid": 12}))
+        memory.store(
+            &KEY,
+            "locks",
+            &json!({"time": time, "exclusive": exclusive, "hostname": host, "pid": 12}),
+        )
     };
     // The first backup of all.
     let first = lock("2026-12-18T11:55:00Z", "odin", false);
-    assert_eq!(source.read(at(NOW)).unwrap().items[""].running_since, Some(at("2026-12-18T11:55:00Z")));
+    assert_eq!(
+        source.read(at(NOW)).unwrap().items[""].running_since,
+        Some(at("2026-12-18T11:55:00Z"))
+    );
     memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
     memory.snapshot("2026-12-15T02:00:00Z", "pi", &["/home"]);
     // Restic wrote its lock anew.
@@ -280,10 +378,19 @@ fn locks_show_what_runs_and_what_was_killed() {
     memory.put(&format!("locks/{}", Id::of(b"")), Vec::new());
     let reading = source.read(at("2026-12-18T12:06:00Z")).unwrap();
     let running = ["odin:/home", "pi:/home"].map(|item| reading.items[item].running_since);
-    assert_eq!((running, reading.stale_locks), ([Some(at("2026-12-18T11:55:00Z")), None], Some(1)));
+    assert_eq!(
+        (running, reading.stale_locks),
+        ([Some(at("2026-12-18T11:55:00Z")), None], Some(1))
+    );
     memory.requests();
     let reading = source.read(at("2026-12-18T12:40:00Z")).unwrap();
-    assert_eq!((reading.items["odin:/home"].running_since, reading.stale_locks), (None, Some(3)));
+    assert_eq!(
+        (
+            reading.items["odin:/home"].running_since,
+            reading.stale_locks
+        ),
+        (None, Some(3))
+    );
     assert_eq!(memory.requests(), [LIST]);
 }
 
@@ -304,7 +411,11 @@ fn the_configuration_chooses_snapshots() {
         assert_eq!(names(&source.read(at(NOW)).unwrap()), items, "{keys}");
         memory.requests();
         source.read(at(NOW)).unwrap();
-        assert_eq!(memory.requests(), [LIST], "what is left out is not read again either");
+        assert_eq!(
+            memory.requests(),
+            [LIST],
+            "what is left out is not read again either"
+        );
     }
 }
 
@@ -315,12 +426,22 @@ fn without_a_password_there_are_the_times_of_files() {
     memory.snapshot("2026-12-15T02:00:00Z", "pi", &["/home"]);
     let config: Config = parse("restic", "repository: /srv/restic").unwrap();
     assert_eq!(config.method(), Method::FileTime);
-    let mut source = Restic::new(config, Box::new(memory.clone()), &paths("/nowhere".as_ref()));
+    let mut source = Restic::new(
+        config,
+        Box::new(memory.clone()),
+        &paths("/nowhere".as_ref()),
+    );
     let reading = source.read(at(NOW)).unwrap();
-    assert_eq!(reading.items[""].backups, vec![Backup::new(at("2026-12-18T03:00:00Z"), Outcome::Ok); 2]);
+    assert_eq!(
+        reading.items[""].backups,
+        vec![Backup::new(at("2026-12-18T03:00:00Z"), Outcome::Ok); 2]
+    );
     assert_eq!((reading.unreadable, reading.stale_locks), (None, Some(0)));
     assert_eq!(memory.requests(), [LIST]);
-    lock(&memory.0).files.values_mut().for_each(|file| file.1 = None);
+    lock(&memory.0)
+        .files
+        .values_mut()
+        .for_each(|file| file.1 = None);
     let unknown = text(source.read(at(NOW)));
     assert!(unknown.contains("add `password-file`"), "{unknown}");
 }
@@ -339,7 +460,11 @@ fn an_empty_password_file_opens_a_repository_without_a_password() {
     for (password, opens) in [("", true), ("right", false)] {
         let memory = Memory::new(&KEY, password);
         memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
-        let config = parse("restic", "repository: /srv/restic\npassword-file: /dev/null").unwrap();
+        let config = parse(
+            "restic",
+            "repository: /srv/restic\npassword-file: /dev/null",
+        )
+        .unwrap();
         let read = Restic::new(config, Box::new(memory), &paths("/nowhere".as_ref())).read(at(NOW));
         assert_eq!(read.is_ok(), opens);
         assert!(opens || text(read).ends_with("the password in /dev/null, which is empty"));

@@ -10,10 +10,19 @@ pub(super) fn pack_of(content: &str) -> String {
 
 impl Memory {
     pub(super) fn blob(&self, kind: &str, content: &str) -> Id {
-        let (id, stored) = (Id::of(content.as_bytes()), encrypt(&KEY, content.as_bytes()));
+        let (id, stored) = (
+            Id::of(content.as_bytes()),
+            encrypt(&KEY, content.as_bytes()),
+        );
         let blob = json!({"id": id, "type": kind, "offset": 0, "length": stored.len()});
-        let index =
-            encrypt(&KEY, format!(r#"{{"packs":[{{"id":"{}","blobs":[{blob}]}}]}}"#, Id::of(&stored)).as_bytes());
+        let index = encrypt(
+            &KEY,
+            format!(
+                r#"{{"packs":[{{"id":"{}","blobs":[{blob}]}}]}}"#,
+                Id::of(&stored)
+            )
+            .as_bytes(),
+        );
         self.put(&format!("index/{}", Id::of(&index)), index);
         self.put(&pack_of(content), stored);
         id
@@ -31,9 +40,9 @@ impl Memory {
                 );
             }
         }
-        nodes.extend(
-            folders.iter().map(|(name, files)| json!({"name": name, "type": "dir", "subtree": self.tree(files)})),
-        );
+        nodes.extend(folders.iter().map(
+            |(name, files)| json!({"name": name, "type": "dir", "subtree": self.tree(files)}),
+        ));
         self.blob("tree", &json!({"nodes": nodes}).to_string())
     }
 }

@@ -1,4 +1,5 @@
-//! When a repository is read back, what that costs, and what damage does. The suite compares it with a real `restic restore`.
+//! When a repository is read back, what that costs, and what damage does. The suite compares it
+//! with a real `restic restore`.
 
 use super::packs::pack_of;
 use super::*;
@@ -24,7 +25,12 @@ fn hour(hour: i64) -> Timestamp {
 impl House {
     fn new(files: &[&str]) -> House {
         let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
-        let house = House { source: source(&memory, &folder, ""), memory, folder, size: None };
+        let house = House {
+            source: source(&memory, &folder, ""),
+            memory,
+            folder,
+            size: None,
+        };
         house.backup(hour(0), house.memory.tree(files));
         house
     }
@@ -45,13 +51,29 @@ impl House {
         let path = self.folder.path().join(file);
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(&path, vec![1; bytes]).unwrap();
-        path.metadata().unwrap().modified().unwrap().try_into().unwrap()
+        path.metadata()
+            .unwrap()
+            .modified()
+            .unwrap()
+            .try_into()
+            .unwrap()
     }
 
     fn read(&mut self, hours: i64) -> ReadBack {
-        let folder = |path: &str| WantedFolder { path: path.to_owned(), size: self.size, ..WantedFolder::default() };
-        let (folders, boundaries) = (["/srv/a", "/srv/b"].map(folder).into(), ["/srv/a/child".to_owned()].into());
-        let wanted = Wanted { host: "odin".to_owned(), folders, boundaries };
+        let folder = |path: &str| WantedFolder {
+            path: path.to_owned(),
+            size: self.size,
+            ..WantedFolder::default()
+        };
+        let (folders, boundaries) = (
+            ["/srv/a", "/srv/b"].map(folder).into(),
+            ["/srv/a/child".to_owned()].into(),
+        );
+        let wanted = Wanted {
+            host: "odin".to_owned(),
+            folders,
+            boundaries,
+        };
         self.memory.requests();
         self.source.look_for(&|| wanted.clone());
         self.source.read(hour(hours)).unwrap();
@@ -60,12 +82,19 @@ impl House {
 
     /// The packs that the last reading asked for.
     fn packs(&self) -> BTreeSet<String> {
-        self.memory.requests().into_iter().filter(|request| request.starts_with("GET data/")).collect()
+        self.memory
+            .requests()
+            .into_iter()
+            .filter(|request| request.starts_with("GET data/"))
+            .collect()
     }
 
     fn change(&self, prefix: &str, change: fn(&mut Vec<u8>)) {
         let files = &mut lock(&self.memory.0).files;
-        files.iter_mut().filter(|(name, _)| name.starts_with(prefix)).for_each(|(_, file)| change(&mut file.0));
+        files
+            .iter_mut()
+            .filter(|(name, _)| name.starts_with(prefix))
+            .for_each(|(_, file)| change(&mut file.0));
         files.retain(|name, file| !file.0.is_empty() || name == "config");
     }
 }
@@ -77,35 +106,65 @@ fn found(read: &ReadBack) -> [Presence; 2] {
 #[test]
 fn no_pack_is_read_until_a_snapshot_is_new_or_a_sample_is_due() {
     let mut house = House::new(&BOTH);
-    assert_eq!((found(&house.read(0)), house.packs().len()), ([Stored; 2], 6));
+    assert_eq!(
+        (found(&house.read(0)), house.packs().len()),
+        ([Stored; 2], 6)
+    );
     house.read(1);
     assert_eq!(house.memory.requests(), [LIST]);
     house.restart("");
     let read = house.read(25);
-    assert_eq!((found(&read), read.sampled["odin:/srv"], house.packs().len()), ([Stored; 2], hour(0).as_second(), 0));
-    assert_eq!((house.read(26).sampled["odin:/srv"], house.packs().len()), (hour(26).as_second(), 6));
+    assert_eq!(
+        (found(&read), read.sampled["odin:/srv"], house.packs().len()),
+        ([Stored; 2], hour(0).as_second(), 0)
+    );
+    assert_eq!(
+        (house.read(26).sampled["odin:/srv"], house.packs().len()),
+        (hour(26).as_second(), 6)
+    );
     house.backup(hour(27), house.memory.tree(&BOTH[..1]));
     assert_eq!(found(&house.read(27)), [Stored, Missing]);
 }
 
 #[test]
 fn damage_takes_what_needs_it_until_it_is_repaired() {
-    let changes: [fn(&mut Vec<u8>); 3] = [Vec::clear, |bytes| bytes.truncate(20), |bytes| bytes[17] ^= 1];
+    let changes: [fn(&mut Vec<u8>); 3] = [
+        Vec::clear,
+        |bytes| bytes.truncate(20),
+        |bytes| bytes[17] ^= 1,
+    ];
     let (dog, unused) = (pack_of("dog"), pack_of("old"));
-    let cases = [(&*dog, [Stored, Damaged]), ("data/", [Damaged; 2]), ("index/", [Damaged; 2])];
-    let cases = cases.into_iter().flat_map(|case| changes.map(|change| (case, change)));
+    let cases = [
+        (&*dog, [Stored, Damaged]),
+        ("data/", [Damaged; 2]),
+        ("index/", [Damaged; 2]),
+    ];
+    let cases = cases
+        .into_iter()
+        .flat_map(|case| changes.map(|change| (case, change)));
     for ((files, expected), change) in cases.chain([((&*unused, [Stored; 2]), changes[0])]) {
         let mut house = House::new(&BOTH);
         house.memory.blob("data", "old");
         let intact = lock(&house.memory.0).files.clone();
         house.change(files, change);
         let read = house.read(0);
-        assert_eq!((found(&read), read.is_damaged()), (expected, Some(true)), "{files}");
+        assert_eq!(
+            (found(&read), read.is_damaged()),
+            (expected, Some(true)),
+            "{files}"
+        );
         assert_eq!(read.sampled.is_empty(), expected.contains(&Damaged));
-        assert_eq!((house.read(0).is_damaged(), house.packs().len()), (Some(true), 0));
+        assert_eq!(
+            (house.read(0).is_damaged(), house.packs().len()),
+            (Some(true), 0)
+        );
         lock(&house.memory.0).files = intact;
         let read = house.read(1);
-        assert_eq!((found(&read), read.is_damaged()), ([Stored; 2], Some(false)), "{files}");
+        assert_eq!(
+            (found(&read), read.is_damaged()),
+            ([Stored; 2], Some(false)),
+            "{files}"
+        );
     }
 }
 
@@ -116,10 +175,14 @@ fn the_sample_rotates_and_a_chunk_with_a_wrong_hash_is_not_forgotten() {
     house.read(0);
     let first = house.packs();
     let mut packs = (100..700).map(|number| pack_of(&number.to_string()));
-    let unread = packs.find(|pack| !first.contains(&format!("GET {pack}"))).unwrap();
+    let unread = packs
+        .find(|pack| !first.contains(&format!("GET {pack}")))
+        .unwrap();
     // Its authentication code is right.
     house.memory.put(&unread, encrypt(&KEY, b"000"));
-    let day = (1..20).find(|day| house.read(day * 26).is_damaged() == Some(true)).unwrap();
+    let day = (1..20)
+        .find(|day| house.read(day * 26).is_damaged() == Some(true))
+        .unwrap();
     for day in day + 1..day + 5 {
         house.restart("");
         assert_eq!(found(&house.read(day * 26))[0], Damaged);
@@ -134,7 +197,10 @@ fn the_limit_of_a_day_outlasts_a_restart_and_the_last_proof_stands_in() {
         house.backup(hour(hours), house.memory.tree(&BOTH));
         house.restart("read-back-per-day: 20000");
         let read = house.read(hours);
-        assert!(read.bytes_today <= 20_000 && found(&read) == [Stored; 2], "{read:?}");
+        assert!(
+            read.bytes_today <= 20_000 && found(&read) == [Stored; 2],
+            "{read:?}"
+        );
         assert_eq!(house.packs().is_empty(), read.progress == Progress::Limit);
         progress.push(read.progress);
     }
@@ -142,16 +208,24 @@ fn the_limit_of_a_day_outlasts_a_restart_and_the_last_proof_stands_in() {
     assert_eq!(progress, [Progress::Done, Progress::Limit, Progress::Done]);
     house.restart("read-back-per-day: 100");
     let read = house.read(4 * 24);
-    assert!(found(&read) == [Unread; 2] && read.obstacle.unwrap().contains("raise `read-back-per-day`"));
+    assert!(
+        found(&read) == [Unread; 2] && read.obstacle.unwrap().contains("raise `read-back-per-day`")
+    );
 }
 
 #[test]
 fn a_store_that_refuses_is_not_damaged() {
-    for (kind, progress) in [(FailureKind::Denied, Progress::Denied), (FailureKind::Timeout, Progress::Failed)] {
+    for (kind, progress) in [
+        (FailureKind::Denied, Progress::Denied),
+        (FailureKind::Timeout, Progress::Failed),
+    ] {
         let mut house = House::new(&BOTH);
         lock(&house.memory.0).failing.insert(pack_of("dog"), kind);
         let read = house.read(0);
-        assert_eq!((found(&read), read.progress, read.is_damaged()), ([Unread; 2], progress, None));
+        assert_eq!(
+            (found(&read), read.progress, read.is_damaged()),
+            ([Unread; 2], progress, None)
+        );
         lock(&house.memory.0).failing.clear();
         assert_eq!(found(&house.read(1)), [Stored; 2]);
     }
@@ -162,7 +236,10 @@ fn a_prune_that_runs_meanwhile_is_no_damage() {
     let mut house = House::new(&BOTH);
     lock(&house.memory.0).pruned = Some(house.memory.store(&KEY, "index", &json!({"packs": []})));
     let read = house.read(0);
-    assert_eq!((read.progress, read.is_damaged()), (Progress::Waiting, None));
+    assert_eq!(
+        (read.progress, read.is_damaged()),
+        (Progress::Waiting, None)
+    );
     assert_eq!(house.read(0).is_damaged(), Some(false));
 }
 
@@ -185,21 +262,30 @@ fn the_original_shows_what_was_left_out() {
 fn a_file_that_is_newer_than_the_snapshot_was_not_left_out() {
     let mut house = House::new(&BOTH);
     house.change("snapshots/", Vec::clear);
-    house.backup(house.write("srv/a/new", 2) - SignedDuration::from_mins(1), house.memory.tree(&BOTH));
+    house.backup(
+        house.write("srv/a/new", 2) - SignedDuration::from_mins(1),
+        house.memory.tree(&BOTH),
+    );
     assert_eq!(found(&house.read(0))[0], Whole);
 }
 
 #[test]
 fn without_the_original_a_marker_or_a_small_share_of_a_dataset_is_no_copy() {
     for (size, expected) in [(None, [Stored, Part]), (Some(20 << 20), [Part, Missing])] {
-        let mut house = House { size, ..House::new(&["srv/a/cat", "srv/b/CACHEDIR.TAG"]) };
+        let mut house = House {
+            size,
+            ..House::new(&["srv/a/cat", "srv/b/CACHEDIR.TAG"])
+        };
         assert_eq!(found(&house.read(0)), expected);
     }
 }
 
 #[test]
 fn an_empty_folder_in_place_of_a_dataset_proves_nothing() {
-    let mut house = House { size: Some(20 << 20), ..House::new(&["srv/a/cat", "srv/b/.keep"]) };
+    let mut house = House {
+        size: Some(20 << 20),
+        ..House::new(&["srv/a/cat", "srv/b/.keep"])
+    };
     for folder in ["srv/a", "srv/b"] {
         std::fs::create_dir_all(house.folder.path().join(folder)).unwrap();
     }
@@ -210,13 +296,26 @@ fn an_empty_folder_in_place_of_a_dataset_proves_nothing() {
 fn a_tree_that_is_endless_or_malformed_gives_a_state() {
     let mut house = House::new(&BOTH);
     let folder = |nodes: &[(&str, Id)]| {
-        let nodes =
-            Vec::from_iter(nodes.iter().map(|(name, tree)| json!({"name": name, "type": "dir", "subtree": tree})));
-        house.memory.blob("tree", &json!({"nodes": nodes}).to_string())
+        let nodes = Vec::from_iter(
+            nodes
+                .iter()
+                .map(|(name, tree)| json!({"name": name, "type": "dir", "subtree": tree})),
+        );
+        house
+            .memory
+            .blob("tree", &json!({"nodes": nodes}).to_string())
     };
     let name = "n".repeat(40);
-    let endless = (0..100).fold(folder(&[]), |below, _| folder(&[("x", below), (&name, below)]));
-    house.backup(hour(1), folder(&[("srv", folder(&[("a", endless), ("b", house.memory.blob("tree", "[1"))]))]));
+    let endless = (0..100).fold(folder(&[]), |below, _| {
+        folder(&[("x", below), (&name, below)])
+    });
+    house.backup(
+        hour(1),
+        folder(&[(
+            "srv",
+            folder(&[("a", endless), ("b", house.memory.blob("tree", "[1"))]),
+        )]),
+    );
     house.restart("read-back-per-day: 300kB");
     assert_eq!(found(&house.read(1)), [Unread; 2]);
 }

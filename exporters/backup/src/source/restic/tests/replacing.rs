@@ -9,7 +9,10 @@ const PHOTOS: &str = "odin:/srv/photos";
 /// A job for 100 MB of photos that ended ten days ago.
 fn with_photos() -> Watched {
     let watched = Watched::new();
-    watched.nightly(10..13, &json!({"paths": ["/srv/photos"], "tree": watched.memory.tree(&["srv/photos/cat"])}));
+    watched.nightly(
+        10..13,
+        &json!({"paths": ["/srv/photos"], "tree": watched.memory.tree(&["srv/photos/cat"])}),
+    );
     watched
 }
 
@@ -18,19 +21,39 @@ fn a_job_is_replaced_only_by_one_that_is_known_to_hold_its_data() {
     for (mut newer, file, is_replaced) in [
         (json!({}), "srv/photos/cat", true),
         (json!({"summary": null}), "srv/photos/cat", true),
-        (json!({"paths": ["/etc", "/srv/photos"]}), "srv/photos/cat", true),
-        (json!({"paths": ["/etc", "/srv/photos"]}), "etc/fstab", false),
+        (
+            json!({"paths": ["/etc", "/srv/photos"]}),
+            "srv/photos/cat",
+            true,
+        ),
+        (
+            json!({"paths": ["/etc", "/srv/photos"]}),
+            "etc/fstab",
+            false,
+        ),
         (json!({"hostname": "pi"}), "srv/photos/cat", false),
         (json!({}), "srv/film", false),
         (json!({}), "srv/photos/.nobackup", false),
         (json!({"size": 40_000_000}), "srv/photos/cat", false),
-        (json!({"paths": ["/srv/photos/2026"]}), "srv/photos/2026/cat", false),
+        (
+            json!({"paths": ["/srv/photos/2026"]}),
+            "srv/photos/2026/cat",
+            false,
+        ),
     ] {
         let mut watched = with_photos();
         newer["tree"] = json!(watched.memory.tree(&[file]));
         watched.add(1, &newer);
-        assert_eq!(watched.read("").replaced.contains(PHOTOS), is_replaced, "{newer} {file}");
-        assert_eq!(watched.overdue().contains(&PHOTOS), !is_replaced, "{newer} {file}");
+        assert_eq!(
+            watched.read("").replaced.contains(PHOTOS),
+            is_replaced,
+            "{newer} {file}"
+        );
+        assert_eq!(
+            watched.overdue().contains(&PHOTOS),
+            !is_replaced,
+            "{newer} {file}"
+        );
     }
 }
 
@@ -53,8 +76,16 @@ fn one_of_two_paths_that_becomes_empty_is_a_missing_part() {
     for keys in ["", "group-by: host"] {
         let mut watched = Watched::new();
         let (both, one) = (&["etc/fstab", "srv/film"][..], &["etc/fstab"][..]);
-        for (hours, files, missing) in [(4, both, &[][..]), (3, one, &["/srv"]), (2, one, &["/srv"]), (1, both, &[])] {
-            watched.add(hours, &json!({"paths": ["/etc", "/never", "/srv"], "tree": watched.memory.tree(files)}));
+        for (hours, files, missing) in [
+            (4, both, &[][..]),
+            (3, one, &["/srv"]),
+            (2, one, &["/srv"]),
+            (1, both, &[]),
+        ] {
+            watched.add(
+                hours,
+                &json!({"paths": ["/etc", "/never", "/srv"], "tree": watched.memory.tree(files)}),
+            );
             watched.read(keys);
             assert_eq!(watched.missing(), missing, "{keys} {hours}");
         }
@@ -78,16 +109,36 @@ fn the_contents_are_the_newest_folders_of_each_job_and_what_older_snapshots_had(
     watched.add(1, &json!({"size": 0}));
     watched.add(5, &json!({"paths": ["/home", "relative"]}));
     watched.add(500, &json!({"paths": ["/opt"]}));
-    let contents = watched.read("group-by: host").items.remove("odin").unwrap().contents;
+    let contents = watched
+        .read("group-by: host")
+        .items
+        .remove("odin")
+        .unwrap()
+        .contents;
     let shown = contents.iter().map(|content| {
-        let Held::Folders(folders) = &content.held else { panic!("folders") };
-        assert_eq!((folders.host.as_str(), &content.storage), ("odin", &Storage::Folder("/srv/restic".into())));
+        let Held::Folders(folders) = &content.held else {
+            panic!("folders")
+        };
+        assert_eq!(
+            (folders.host.as_str(), &content.storage),
+            ("odin", &Storage::Folder("/srv/restic".into()))
+        );
         let hours = at(NOW).duration_since(content.time).as_hours();
-        format!("{} -{} {hours} {}", folders.paths.join(","), folders.excludes.patterns.join(","), content.is_current)
+        format!(
+            "{} -{} {hours} {}",
+            folders.paths.join(","),
+            folders.excludes.patterns.join(","),
+            content.is_current
+        )
     });
     assert_eq!(
         shown.collect::<Vec<_>>(),
-        ["/srv -photos 2 true", "/home - 5 true", "/srv - 50 false", "/opt - 500 false"]
+        [
+            "/srv -photos 2 true",
+            "/home - 5 true",
+            "/srv - 50 false",
+            "/opt - 500 false"
+        ]
     );
 }
 

@@ -6,7 +6,8 @@ use super::super::fake::{Fake, response};
 use super::*;
 
 fn store(server: &Fake) -> Rest {
-    let Ok(super::super::Address::Rest(address)) = format!("rest:{}/photos", server.url).parse() else {
+    let Ok(super::super::Address::Rest(address)) = format!("rest:{}/photos", server.url).parse()
+    else {
         panic!("rest")
     };
     Rest::new(address, Access::default())
@@ -15,17 +16,23 @@ fn store(server: &Fake) -> Rest {
 #[test]
 fn a_missing_folder_is_empty_and_a_missing_repository_is_an_error() {
     for has_config in [true, false] {
-        let server = Fake::start(move |head| match has_config && head.starts_with("GET /photos/config ") {
-            true => response("200 OK", "", "x"),
-            false => response("404 Not Found", "", ""),
-        });
+        let server =
+            Fake::start(
+                move |head| match has_config && head.starts_with("GET /photos/config ") {
+                    true => response("200 OK", "", "x"),
+                    false => response("404 Not Found", "", ""),
+                },
+            );
         let listed = store(&server).list("locks", 10);
         assert_eq!(server.targets(), ["/photos/locks/", "/photos/config"]);
         if has_config {
             assert_eq!(listed.unwrap(), []);
         } else {
             let text = chain(&listed.unwrap_err());
-            assert_eq!(text, format!("find rest:{}/photos/config: absent", server.url));
+            assert_eq!(
+                text,
+                format!("find rest:{}/photos/config: absent", server.url)
+            );
         }
     }
 }
@@ -42,6 +49,10 @@ fn an_unexpected_response_is_an_error() {
         ("503 Busy", "", FailureKind::Refused),
     ] {
         let server = Fake::start(move |_| response(status, "", body));
-        assert_eq!(store(&server).list("snapshots", 1).unwrap_err().kind, kind, "{status} {body}");
+        assert_eq!(
+            store(&server).list("snapshots", 1).unwrap_err().kind,
+            kind,
+            "{status} {body}"
+        );
     }
 }

@@ -7,12 +7,15 @@ use crate::parse::s3::{error_response, is_identifier};
 use crate::source::store::address::S3Address;
 use crate::source::store::http::REDIRECT;
 
-/// The failure kind and the message for an error response. The codes are those of the Amazon S3 API Reference ("Error responses").
+/// The failure kind and the message for an error response. The codes are those of the Amazon S3 API
+/// Reference ("Error responses").
 pub(super) fn advice(response: &Response, address: &S3Address) -> (FailureKind, String) {
     let error = error_response(std::str::from_utf8(&response.body).unwrap_or_default());
     let S3Address { bucket, prefix, .. } = address;
     // Amazon sends the region of the bucket in this header with a redirect.
-    let in_header = response.header("x-amz-bucket-region").filter(|region| is_identifier(region));
+    let in_header = response
+        .header("x-amz-bucket-region")
+        .filter(|region| is_identifier(region));
     match (error.code.as_str(), response.status) {
         ("InvalidAccessKeyId", _) => (
             FailureKind::Denied,
@@ -44,7 +47,9 @@ pub(super) fn advice(response: &Response, address: &S3Address) -> (FailureKind, 
 fn region(region: Option<&str>, address: &S3Address) -> String {
     match region {
         Some(region) if address.region_of_amazon().is_some() => {
-            format!("the bucket is in the region {region}; write the address with `s3.{region}.amazonaws.com`")
+            format!(
+                "the bucket is in the region {region}; write the address with `s3.{region}.amazonaws.com`"
+            )
         }
         Some(region) => format!("the bucket is in the region {region}; add `region: {region}`"),
         None => "the bucket is in another region; name it with `region`".to_owned(),

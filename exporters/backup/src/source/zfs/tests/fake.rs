@@ -76,9 +76,17 @@ impl Fake {
         }
         fs::write(root.path().join("proc/uptime"), "1 1\n").unwrap();
         fs::write(root.path().join("SOURCE"), "").unwrap();
-        let datasets = datasets.iter().map(|name| ((*name).to_owned(), Dataset::default()));
-        let pools = Pools { datasets: datasets.collect(), ..Pools::default() };
-        Fake { root: Arc::new(root), pools: Arc::new(Mutex::new(pools)) }
+        let datasets = datasets
+            .iter()
+            .map(|name| ((*name).to_owned(), Dataset::default()));
+        let pools = Pools {
+            datasets: datasets.collect(),
+            ..Pools::default()
+        };
+        Fake {
+            root: Arc::new(root),
+            pools: Arc::new(Mutex::new(pools)),
+        }
     }
 
     pub(crate) fn datasets(&self) -> Datasets {
@@ -92,35 +100,63 @@ impl Fake {
 
     /// Sets the number of files and folders in a dataset, which is created if it does not exist.
     pub(crate) fn fill(&self, dataset: &str, files: u64) {
-        lock(&self.pools).datasets.entry(dataset.to_owned()).or_default().files = files;
+        lock(&self.pools)
+            .datasets
+            .entry(dataset.to_owned())
+            .or_default()
+            .files = files;
     }
 
     /// `zfs set`.
     pub(crate) fn set(&self, dataset: &str, change: impl FnOnce(&mut Properties)) {
-        change(&mut lock(&self.pools).datasets.get_mut(dataset).unwrap().properties);
+        change(
+            &mut lock(&self.pools)
+                .datasets
+                .get_mut(dataset)
+                .unwrap()
+                .properties,
+        );
     }
 
     /// `zfs bookmark` of a snapshot that was made so many hours before noon.
     pub(crate) fn bookmark(&self, dataset: &str, hours_ago: i64) {
-        lock(&self.pools).datasets.get_mut(dataset).unwrap().bookmark = Some(NOON - hours_ago * HOUR);
+        lock(&self.pools)
+            .datasets
+            .get_mut(dataset)
+            .unwrap()
+            .bookmark = Some(NOON - hours_ago * HOUR);
     }
 
     /// `zfs rename`; `zfs destroy -r` without a new name.
     pub(crate) fn rename(&self, old: &str, new: Option<&str>) {
         let datasets = &mut lock(&self.pools).datasets;
-        let moved: Vec<_> = datasets.extract_if(.., |name, _| path_below(name, old).is_some()).collect();
-        datasets.extend(moved.into_iter().filter_map(|(name, dataset)| Some((name.replacen(old, new?, 1), dataset))));
+        let moved: Vec<_> = datasets
+            .extract_if(.., |name, _| path_below(name, old).is_some())
+            .collect();
+        datasets.extend(
+            moved
+                .into_iter()
+                .filter_map(|(name, dataset)| Some((name.replacen(old, new?, 1), dataset))),
+        );
     }
 
     /// `zfs snapshot` of a dataset with data, so many hours before noon.
     pub(crate) fn snapshot(&self, dataset: &str, name: &str, hours_ago: i64) {
         let mut pools = lock(&self.pools);
         // A transaction group every five seconds.
-        let before = pools.datasets[dataset].snapshots.last().map_or(0, |last| NOON - hours_ago * HOUR - last.created);
+        let before = pools.datasets[dataset]
+            .snapshots
+            .last()
+            .map_or(0, |last| NOON - hours_ago * HOUR - last.created);
         pools.last += u64::try_from(before / 5).unwrap_or(0).max(1);
         let (createtxg, guid, created) = (pools.last, pools.last, NOON - hours_ago * HOUR);
         let dataset = pools.datasets.get_mut(dataset).unwrap();
-        dataset.snapshots.push(Snapshot { name: name.to_owned(), createtxg, guid, created });
+        dataset.snapshots.push(Snapshot {
+            name: name.to_owned(),
+            createtxg,
+            guid,
+            created,
+        });
         (dataset.changed, dataset.files) = (created, dataset.files.max(1));
     }
 
@@ -130,12 +166,22 @@ impl Fake {
         let sent = pools.datasets[original].snapshots.clone();
         let mut received = pools.datasets.remove(copy).unwrap_or_default();
         received.files = pools.datasets[original].files;
-        received.properties.creation.get_or_insert(NOON.unsigned_abs());
+        received
+            .properties
+            .creation
+            .get_or_insert(NOON.unsigned_abs());
         for snapshot in sent {
-            if received.snapshots.iter().all(|known| known.guid != snapshot.guid) {
+            if received
+                .snapshots
+                .iter()
+                .all(|known| known.guid != snapshot.guid)
+            {
                 pools.last += 2;
                 received.changed = snapshot.created;
-                received.snapshots.push(Snapshot { createtxg: pools.last, ..snapshot });
+                received.snapshots.push(Snapshot {
+                    createtxg: pools.last,
+                    ..snapshot
+                });
             }
         }
         pools.datasets.insert(copy.to_owned(), received);
@@ -145,13 +191,19 @@ impl Fake {
     pub(crate) fn destroy(&self, dataset: &str, names: &str) {
         let mut pools = lock(&self.pools);
         let dataset = pools.datasets.get_mut(dataset).unwrap();
-        dataset.snapshots.retain(|snapshot| !snapshot.name.contains(names));
+        dataset
+            .snapshots
+            .retain(|snapshot| !snapshot.name.contains(names));
         dataset.changed = NOON - HOUR;
     }
 
     /// The state of an unfinished `zfs receive`.
     pub(super) fn set_resume_token(&self, dataset: &str, token: Option<&str>) {
-        lock(&self.pools).datasets.get_mut(dataset).unwrap().resume_token = token.map(str::to_owned);
+        lock(&self.pools)
+            .datasets
+            .get_mut(dataset)
+            .unwrap()
+            .resume_token = token.map(str::to_owned);
     }
 
     /// From now on the kernel does not say when snapshots were changed.
@@ -161,8 +213,16 @@ impl Fake {
 
     /// `zpool export` and `zpool import`.
     pub(crate) fn set_imported(&self, pool: &str, is_imported: bool) {
-        let (there, away) = (self.root().join("proc/spl/kstat/zfs").join(pool), self.root().join(pool));
-        if is_imported { fs::rename(away, there) } else { fs::rename(there, away) }.unwrap();
+        let (there, away) = (
+            self.root().join("proc/spl/kstat/zfs").join(pool),
+            self.root().join(pool),
+        );
+        if is_imported {
+            fs::rename(away, there)
+        } else {
+            fs::rename(there, away)
+        }
+        .unwrap();
     }
 
     /// The pool is exported when the kernel is next asked for a list.
@@ -171,7 +231,15 @@ impl Fake {
     }
 
     pub(crate) fn set_state(&self, pool: &str, state: &str) {
-        fs::write(self.root.path().join("proc/spl/kstat/zfs").join(pool).join("state"), state).unwrap();
+        fs::write(
+            self.root
+                .path()
+                .join("proc/spl/kstat/zfs")
+                .join(pool)
+                .join("state"),
+            state,
+        )
+        .unwrap();
     }
 
     pub(crate) fn questions(&self) -> Vec<String> {
@@ -189,9 +257,14 @@ impl Ask for Fake {
         pools.questions.push(name.to_owned());
         let (dataset, snapshot) = name.split_once('@').unwrap_or((name, ""));
         let below = format!("{dataset}/");
-        let has_children =
-            pools.datasets.range(below.clone()..).next().is_some_and(|(next, _)| next.starts_with(&below));
-        let Some(dataset) = pools.datasets.get(dataset) else { return Ok(None) };
+        let has_children = pools
+            .datasets
+            .range(below.clone()..)
+            .next()
+            .is_some_and(|(next, _)| next.starts_with(&below));
+        let Some(dataset) = pools.datasets.get(dataset) else {
+            return Ok(None);
+        };
         let seconds = |time: i64| u64::try_from(time).ok();
         if snapshot.is_empty() {
             let snapshots_changed = seconds(dataset.changed).filter(|time| *time > 0);
@@ -220,13 +293,20 @@ impl Ask for Fake {
     fn objects(&mut self, name: &str, most: u64) -> Result<Option<u64>, Failure> {
         let mut pools = lock(&self.pools);
         pools.questions.push(format!("Objects of {name}"));
-        Ok(pools.datasets.get(name).map(|dataset| most.min(6 + dataset.files)))
+        Ok(pools
+            .datasets
+            .get(name)
+            .map(|dataset| most.min(6 + dataset.files)))
     }
 
     fn newest_bookmark(&mut self, name: &str) -> Result<Option<u64>, Failure> {
         let mut pools = lock(&self.pools);
         pools.questions.push(format!("Bookmarks of {name}"));
-        Ok(pools.datasets.get(name).and_then(|dataset| dataset.bookmark).map(i64::unsigned_abs))
+        Ok(pools
+            .datasets
+            .get(name)
+            .and_then(|dataset| dataset.bookmark)
+            .map(i64::unsigned_abs))
     }
 
     fn page(&mut self, list: List, name: &str, cookie: u64) -> Result<Reply, Failure> {
@@ -234,17 +314,32 @@ impl Ask for Fake {
         pools.questions.push(format!("{list:?} of {name}"));
         if let Some(pool) = pools.leaving.take_if(|pool| name.starts_with(*pool)) {
             self.set_imported(pool, false);
-            return Ok(Reply { errno: ESRCH, ..Reply::default() });
+            return Ok(Reply {
+                errno: ESRCH,
+                ..Reply::default()
+            });
         }
         let below = format!("{name}/");
         let entries: Vec<(u64, u64, &str)> = match list {
             List::Snapshots => {
-                let snapshots = pools.datasets.get(name).map_or(&[][..], |dataset| &dataset.snapshots);
-                snapshots.iter().map(|one| (one.createtxg, one.guid, one.name.as_str())).collect()
+                let snapshots = pools
+                    .datasets
+                    .get(name)
+                    .map_or(&[][..], |dataset| &dataset.snapshots);
+                snapshots
+                    .iter()
+                    .map(|one| (one.createtxg, one.guid, one.name.as_str()))
+                    .collect()
             }
             List::Datasets => {
-                let children = pools.datasets.keys().filter_map(|name| name.strip_prefix(&below));
-                children.filter(|name| !name.contains('/')).map(|name| (1, 1, name)).collect()
+                let children = pools
+                    .datasets
+                    .keys()
+                    .filter_map(|name| name.strip_prefix(&below));
+                children
+                    .filter(|name| !name.contains('/'))
+                    .map(|name| (1, 1, name))
+                    .collect()
             }
         };
         let start = usize::try_from(cookie).unwrap();
@@ -253,6 +348,10 @@ impl Ask for Fake {
             listing::push(&mut packed, *createtxg, *guid, name.as_bytes());
         }
         let end = start + PAGE;
-        Ok(Reply { errno: if end < entries.len() { 0 } else { ESRCH }, cookie: end as u64, packed })
+        Ok(Reply {
+            errno: if end < entries.len() { 0 } else { ESRCH },
+            cookie: end as u64,
+            packed,
+        })
     }
 }

@@ -24,11 +24,16 @@ struct Stage {
 impl Stage {
     fn new(kernel: &Fake, config: &str) -> Stage {
         let config: Config = parse("zfs", config).unwrap();
-        Stage { kernel: kernel.clone(), reader: Box::new(Reader::new(config, Ok(kernel.datasets()))) }
+        Stage {
+            kernel: kernel.clone(),
+            reader: Box::new(Reader::new(config, Ok(kernel.datasets()))),
+        }
     }
 
     fn read(&mut self, now: i64) -> Reading {
-        self.reader.read(Timestamp::from_second(now).unwrap()).unwrap()
+        self.reader
+            .read(Timestamp::from_second(now).unwrap())
+            .unwrap()
     }
 
     /// What the kernel is asked for a reading at `now`.
@@ -44,10 +49,21 @@ pub(crate) fn source(kernel: &Fake, config: &str) -> Box<dyn Source> {
     Stage::new(kernel, config).reader
 }
 
-/// Each item: its name, the number of its snapshots, the age of the newest one in hours, and the hours between two.
+/// Each item: its name, the number of its snapshots, the age of the newest one in hours, and the
+/// hours between two.
 fn summary(reading: &Reading) -> Vec<(&str, usize, Option<i64>, Option<u64>)> {
-    let newest = |item: &Item| item.backups.iter().map(|backup| backup.finished.as_second()).max();
-    let hours = |item: &Item| item.schedule.as_ref()?.interval(Timestamp::UNIX_EPOCH).map(|time| time.as_secs() / 3600);
+    let newest = |item: &Item| {
+        item.backups
+            .iter()
+            .map(|backup| backup.finished.as_second())
+            .max()
+    };
+    let hours = |item: &Item| {
+        item.schedule
+            .as_ref()?
+            .interval(Timestamp::UNIX_EPOCH)
+            .map(|time| time.as_secs() / 3600)
+    };
     reading
         .items
         .iter()
@@ -70,7 +86,14 @@ fn a_mistake_in_the_configuration_says_what_is_expected() {
 #[test]
 fn people_are_told_where_snapshots_are_no_backup() {
     let note = |text: &str| parse::<Config>("zfs", text).unwrap().note();
-    assert!(note("dataset: tank/data").unwrap().contains("lost if pool tank is lost"));
-    assert!(note("{dataset: tank/copy, replica-of: tank/data}").is_some(), "a copy on the same pool");
+    assert!(
+        note("dataset: tank/data")
+            .unwrap()
+            .contains("lost if pool tank is lost")
+    );
+    assert!(
+        note("{dataset: tank/copy, replica-of: tank/data}").is_some(),
+        "a copy on the same pool"
+    );
     assert_eq!(note("{dataset: usb/data, replica-of: tank/data}"), None);
 }

@@ -17,12 +17,20 @@ fn sanoid(kernel: &Fake, dataset: &str) {
 
 #[test]
 fn each_series_is_an_item_with_the_schedule_of_its_name() {
-    let kernel = Fake::new(&["tank", "tank/data", "tank/data/photos", "tank/data/docker", "tank/data/docker/layer"]);
+    let kernel = Fake::new(&[
+        "tank",
+        "tank/data",
+        "tank/data/photos",
+        "tank/data/docker",
+        "tank/data/docker/layer",
+    ]);
     sanoid(&kernel, "tank/data");
     sanoid(&kernel, "tank/data/photos");
     kernel.snapshot("tank/data", "before-upgrade", 30);
     kernel.snapshot("tank/data/docker/layer", "123456789", 3);
-    kernel.set("tank/data/docker/layer", |layer| layer.backup = Some("none".to_owned()));
+    kernel.set("tank/data/docker/layer", |layer| {
+        layer.backup = Some("none".to_owned())
+    });
     let mut stage = Stage::new(&kernel, "{dataset: tank/data, recursive: true}");
     let reading = stage.read(NOON);
     assert_eq!(
@@ -37,12 +45,24 @@ fn each_series_is_an_item_with_the_schedule_of_its_name() {
             ("photos monthly", 1, Some(420), Some(744)),
         ]
     );
-    assert_eq!((reading.free_bytes, reading.stale_locks), (Some(5000), Some(0)));
-    assert!(reading.items["other"].backups.iter().all(|backup| backup.size.is_none()));
+    assert_eq!(
+        (reading.free_bytes, reading.stale_locks),
+        (Some(5000), Some(0))
+    );
+    assert!(
+        reading.items["other"]
+            .backups
+            .iter()
+            .all(|backup| backup.size.is_none())
+    );
     let newest = reading.items["hourly"].backups.last().unwrap();
-    assert_eq!((newest.size, reading.items["hourly"].backups[0].size), (Some(1000), None));
+    assert_eq!(
+        (newest.size, reading.items["hourly"].backups[0].size),
+        (Some(1000), None)
+    );
 
-    let config = "{dataset: tank/data, recursive: true, exclude: [tank/data/docker, tank/data/photos]}";
+    let config =
+        "{dataset: tank/data, recursive: true, exclude: [tank/data/docker, tank/data/photos]}";
     assert_eq!(summary(&Stage::new(&kernel, config).read(NOON)).len(), 4);
 }
 
@@ -56,7 +76,10 @@ fn what_has_not_changed_is_not_read_again() {
     assert_eq!(stage.read(NOON + 600), before);
     kernel.snapshot("tank/data", "autosnap_2026-12-18_11:00:01_hourly", 1);
     let new = "tank/data@autosnap_2026-12-18_11:00:01_hourly";
-    assert_eq!(stage.questions(NOON + 1200), ["tank/data", "Snapshots of tank/data", new]);
+    assert_eq!(
+        stage.questions(NOON + 1200),
+        ["tank/data", "Snapshots of tank/data", new]
+    );
 }
 
 #[test]
@@ -66,7 +89,10 @@ fn a_change_in_the_second_of_the_reading_is_not_missed() {
     let mut stage = Stage::new(&kernel, "dataset: tank/data");
     stage.read(NOON);
     kernel.snapshot("tank/data", "auto-2026-12-18_12-00-again", 0);
-    assert_eq!(summary(&stage.read(NOON + 600)), [("auto", 2, Some(0), None)]);
+    assert_eq!(
+        summary(&stage.read(NOON + 600)),
+        [("auto", 2, Some(0), None)]
+    );
 }
 
 #[test]
@@ -77,7 +103,10 @@ fn a_kernel_that_does_not_tell_changes_is_asked_for_the_list_every_half_hour() {
     let mut stage = Stage::new(&kernel, "dataset: tank/data");
     stage.read(NOON);
     assert_eq!(stage.questions(NOON + 1799), ["tank/data"]);
-    assert_eq!(stage.questions(NOON + 1800), ["tank/data", "Snapshots of tank/data"]);
+    assert_eq!(
+        stage.questions(NOON + 1800),
+        ["tank/data", "Snapshots of tank/data"]
+    );
 }
 
 #[test]
@@ -85,11 +114,21 @@ fn fifty_thousand_snapshots_are_three_items_and_few_questions() {
     let kernel = Fake::new(&["tank/data"]);
     for number in 0..50_000 {
         let pace = ["frequently", "hourly", "daily"][number % 3];
-        kernel.snapshot("tank/data", &format!("autosnap_2026-12-18_{number}_{pace}"), 50_000 - number as i64);
+        kernel.snapshot(
+            "tank/data",
+            &format!("autosnap_2026-12-18_{number}_{pace}"),
+            50_000 - number as i64,
+        );
     }
     let mut stage = Stage::new(&kernel, "dataset: tank/data");
     let questions = stage.questions(NOON);
-    assert_eq!(questions.iter().filter(|question| question.starts_with("Snapshots")).count(), 50);
+    assert_eq!(
+        questions
+            .iter()
+            .filter(|question| question.starts_with("Snapshots"))
+            .count(),
+        50
+    );
     // The dataset, and the newest and the oldest snapshot of each series.
     assert_eq!(questions.len(), 50 + 1 + 2 * 3);
     let reading = stage.read(NOON);
@@ -104,7 +143,8 @@ fn people_can_name_their_own_snapshots() {
     for week in 0..4 {
         kernel.snapshot("tank/data", &format!("offsite-{week}"), (3 - week) * 168);
     }
-    // Without a schedule in the configuration, the next one is expected after the longest time between two.
+    // Without a schedule in the configuration, the next one is expected after the longest time
+    // between two.
     let reading = Stage::new(&kernel, "{dataset: tank/data, series: offsite-*}").read(NOON);
     assert_eq!(summary(&reading), [("", 4, Some(0), Some(168))]);
     let hourly = Stage::new(&kernel, "{dataset: tank/data, series: '*_hourly'}").read(NOON);
@@ -116,16 +156,31 @@ fn a_dataset_that_nothing_takes_snapshots_of_has_none() {
     let kernel = Fake::new(&["tank/data"]);
     kernel.snapshot("tank/data", "before-upgrade", 30);
     let reading = Stage::new(&kernel, "dataset: tank/data").read(NOON);
-    assert_eq!(summary(&reading), [("", 0, None, None), ("other", 1, Some(30), None)]);
+    assert_eq!(
+        summary(&reading),
+        [("", 0, None, None), ("other", 1, Some(30), None)]
+    );
 }
 
 #[test]
 fn what_cannot_be_read_is_a_failure_and_no_empty_list() {
     let kernel = Fake::new(&["tank/data"]);
     sanoid(&kernel, "tank/data");
-    let failure = |config: &str| Stage::new(&kernel, config).reader.read(Timestamp::UNIX_EPOCH).unwrap_err();
-    assert_eq!(failure("dataset: tank/dat").to_string(), "find the dataset tank/dat: absent");
-    assert_eq!(failure("dataset: backup/data").kind, FailureKind::Absent, "a pool that is not imported");
+    let failure = |config: &str| {
+        Stage::new(&kernel, config)
+            .reader
+            .read(Timestamp::UNIX_EPOCH)
+            .unwrap_err()
+    };
+    assert_eq!(
+        failure("dataset: tank/dat").to_string(),
+        "find the dataset tank/dat: absent"
+    );
+    assert_eq!(
+        failure("dataset: backup/data").kind,
+        FailureKind::Absent,
+        "a pool that is not imported"
+    );
     kernel.set_state("tank", "SUSPENDED");
     assert_eq!(failure("dataset: tank/data").kind, FailureKind::Refused);
 }

@@ -1,7 +1,8 @@
-//! ask DEVICE QUESTION...: a small client for the property ioctl, to ask the fake firmware without the exporter.
+//! ask DEVICE QUESTION...: a small client for the property ioctl, to ask the fake firmware without
+//! the exporter.
 //!
-//! A QUESTION is a text command (`get_throttled`), or `tag:NUMBER[:WORD...]` in hex. Prints one line for each answer. If the
-//! system call fails, the answer is the name of the error.
+//! A QUESTION is a text command (`get_throttled`), or `tag:NUMBER[:WORD...]` in hex. Prints one
+//! line for each answer. If the system call fails, the answer is the name of the error.
 
 use std::fs::File;
 use std::os::fd::AsRawFd;
@@ -16,17 +17,29 @@ const TEXT_WORDS: usize = 1024;
 #[expect(clippy::print_stdout, reason = "the answers are its output")]
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let Some((node, questions)) = arguments.split_first() else { return ExitCode::FAILURE };
+    let Some((node, questions)) = arguments.split_first() else {
+        return ExitCode::FAILURE;
+    };
     for question in questions {
-        println!("{question}: {}", answer(node, question).unwrap_or_else(|errno| format!("{errno:?}")));
+        println!(
+            "{question}: {}",
+            answer(node, question).unwrap_or_else(|errno| format!("{errno:?}"))
+        );
     }
     ExitCode::SUCCESS
 }
 
-#[expect(clippy::disallowed_methods, reason = "the node is what this program is for")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "the node is what this program is for"
+)]
 fn answer(node: &str, question: &str) -> Result<String, Errno> {
     let (tag, value) = parse_question(question).ok_or(Errno::EINVAL)?;
-    let file = File::open(node).map_err(|error| error.raw_os_error().map_or(Errno::UnknownErrno, Errno::from_raw))?;
+    let file = File::open(node).map_err(|error| {
+        error
+            .raw_os_error()
+            .map_or(Errno::UnknownErrno, Errno::from_raw)
+    })?;
     let mut message = message(tag, &value);
     ask(&file, &mut message)?;
     Ok(answer_text(tag, &message))
@@ -37,10 +50,15 @@ fn parse_question(question: &str) -> Option<(u32, Vec<u32>)> {
     let Some(words) = question.strip_prefix("tag:") else {
         let mut bytes = question.as_bytes().to_vec();
         bytes.resize((TEXT_WORDS - 1) * 4, 0);
-        let words = bytes.chunks_exact(4).filter_map(|four| four.try_into().ok().map(u32::from_le_bytes));
+        let words = bytes
+            .chunks_exact(4)
+            .filter_map(|four| four.try_into().ok().map(u32::from_le_bytes));
         return Some((TEXT, std::iter::once(0).chain(words).collect()));
     };
-    let words: Option<Vec<u32>> = words.split(':').map(|word| u32::from_str_radix(word, 16).ok()).collect();
+    let words: Option<Vec<u32>> = words
+        .split(':')
+        .map(|word| u32::from_str_radix(word, 16).ok())
+        .collect();
     let mut words = words?;
     (words.len() > 1).then(|| (words.remove(0), words))
 }
@@ -61,10 +79,18 @@ fn answer_text(tag: u32, message: &[u32]) -> String {
         return "unanswered".to_owned();
     }
     if tag == TEXT {
-        let bytes = value.iter().skip(1).flat_map(|word| word.to_le_bytes()).take_while(|byte| *byte != 0);
+        let bytes = value
+            .iter()
+            .skip(1)
+            .flat_map(|word| word.to_le_bytes())
+            .take_while(|byte| *byte != 0);
         return String::from_utf8_lossy(&bytes.collect::<Vec<_>>()).into_owned();
     }
-    value.iter().map(|word| format!("{word:#x}")).collect::<Vec<_>>().join(" ")
+    value
+        .iter()
+        .map(|word| format!("{word:#x}"))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// `_IOWR('d', 0, char *)`.
