@@ -21,6 +21,32 @@ defaultRules:
     # It fires during a good upgrade. On MicroK8s, UpgradeUnfinished reports one that has stopped.
     KubeVersionMismatch: true
 
+# These drop series that no rule or dashboard of the stack or of Gjallarhorn reads. If yours read more, add it to a list with `keep`.
+# Each list replaces the chart's own. cAdvisor keeps the chart's list, which differs between versions.
+kubeApiServer:
+  serviceMonitor:
+    metricRelabelings:
+      # Most other series are histograms for each resource and verb.
+      - action: keep
+        sourceLabels: [__name__]
+        regex: "apiserver_(request_total|request_terminations_total|request_sl[io]_duration_.*|client_certificate_.*)\
+          |aggregator_unavailable_.*|workqueue_(adds_total|depth|queue_duration_.*)|rest_client_requests_total\
+          |process_.*|go_goroutines|kubernetes_build_info"
+      # The API server's dashboard needs this histogram and its recording rules. Newer charts drop the same buckets.
+      - action: drop
+        sourceLabels: [__name__, le]
+        regex: 'apiserver_request_sli_duration_seconds_bucket;(0\.[2468]|1\.25|1\.5|[23468]|15|20|45)(\.0)?'
+kubelet:
+  serviceMonitor:
+    metricRelabelings:
+      # On MicroK8s, the kubelet also serves all series of the control plane.
+      - action: keep
+        sourceLabels: [__name__]
+        regex: "(kubelet|storage_operation|volume_manager)_.*|rest_client_request(s_total|_duration_.*)\
+          |process_.*|go_goroutines|kubernetes_build_info"
+    # Nothing reads the histogram and the counters of each container's probes.
+    probesMetricRelabelings: [{action: drop, sourceLabels: [__name__], regex: prober_.*}]
+
 # Alerts name the host, not its address.
 prometheus-node-exporter:
   prometheus:
@@ -33,6 +59,8 @@ prometheus:
     storageSpec: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}}}
     # A volume of hostpath-storage has no limit of its own.
     retentionSize: 8GB
+    # For five nodes. There is no limit, because Prometheus needs more for a large query and after a restart.
+    resources: {requests: {memory: 512Mi}}
 
 alertmanager:
   alertmanagerSpec:
