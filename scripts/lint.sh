@@ -5,6 +5,8 @@
 scripts/setup.sh conda build lint fuzz
 tool() { tests/rig/peers/conda.sh "$@"; }
 cargo fmt --all --check
+# rustfmt wraps comments only on nightly. Tables and examples may be wider.
+! git grep -nP '(*UTF8)^(?=.{101}) *//[/!]? (?![| ]|//|use )' -- '*.rs' || fail "These comments are wider than 100 columns."
 cargo clippy --locked --workspace --all-targets --features gjallarhorn-fuzz/libfuzzer -- -D warnings
 tool cargo-deny --locked check licenses sources bans
 # clippy.toml cannot refuse these calls, because it would refuse them in tests too.

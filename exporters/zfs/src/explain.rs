@@ -189,7 +189,7 @@ fn live(zfs: &Zfs, name: &str, now: Timestamp, out: &mut String) {
     }
     match &files.syncing {
         Ok(Some(time)) if time.is_zero() => {
-            drop(writeln!(out, "  writes      none in progress ({from}txgs)"))
+            let _ = writeln!(out, "  writes      none in progress ({from}txgs)");
         }
         Ok(Some(time)) if *time >= STUCK => {
             let _ = writeln!(out, "  writes      STUCK for {} ({from}txgs)", span(*time));
@@ -225,7 +225,7 @@ fn reported(report: &Report, now: Timestamp, out: &mut String) {
     );
     match redundancy::of_pool(pool) {
         Some(pool) if pool.remaining < 0 => {
-            drop(writeln!(out, "  redundancy  none: data is unavailable"))
+            let _ = writeln!(out, "  redundancy  none: data is unavailable");
         }
         Some(pool) => {
             let _ = writeln!(

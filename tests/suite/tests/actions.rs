@@ -10,6 +10,10 @@ use serde_json::{Value, json};
 
 #[test]
 #[ignore = "needs Alertmanager"]
+#[expect(
+    clippy::too_many_lines,
+    reason = "one test, from its first step to its last"
+)]
 fn a_person_acts_on_an_alert_with_the_links_of_its_message() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let alertmanager =

@@ -76,6 +76,10 @@ const PASSWORD: &str = "Password (not shown) ";
 
 #[test]
 #[ignore = "needs root"]
+#[expect(
+    clippy::too_many_lines,
+    reason = "one test, from its first step to its last"
+)]
 fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     let (etc, discord, mail) = (
         Etc::new()?,

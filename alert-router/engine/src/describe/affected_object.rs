@@ -428,6 +428,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[expect(clippy::too_many_lines, reason = "a list of cases")]
     fn the_affected_object_is_found_in_the_labels() {
         let metrics = ("job", "kube-state-metrics");
         let exporter = ("pod", "node-exporter-x2");

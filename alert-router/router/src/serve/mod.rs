@@ -73,6 +73,7 @@ pub struct Prepared {
 ///
 /// # Errors
 /// What keeps the router from starting. A journal that cannot be opened does not.
+#[expect(clippy::too_many_lines, reason = "it starts each part, in order")]
 pub async fn run(prepared: Prepared) -> Result<()> {
     let Prepared {
         config,

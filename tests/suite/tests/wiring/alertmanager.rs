@@ -85,6 +85,10 @@ fn webhooks_that_do_not_arrive(version: Version) -> Result<()> {
     Ok(())
 }
 
+#[expect(
+    clippy::too_many_lines,
+    reason = "one test, from its first step to its last"
+)]
 fn alerts_that_go_another_way(version: Version) -> Result<()> {
     let stack = Stack::start(version)?;
     let load = |changes: &[(&str, &str)]| stack.alertmanager.load(changes);

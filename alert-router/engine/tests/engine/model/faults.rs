@@ -183,7 +183,7 @@ impl House {
         let after = |minutes: u64| now.after(Duration::from_secs(minutes * 60));
         match step {
             Step::Flip(thing) if self.truth.faults.remove(&thing).is_some() => {
-                drop(self.waiting.remove(&thing))
+                self.waiting.remove(&thing);
             }
             Step::Flip(thing) => {
                 self.faults += 1;

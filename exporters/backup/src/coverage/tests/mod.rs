@@ -204,6 +204,7 @@ impl House {
 }
 
 /// Twelve claims and twenty datasets.
+#[expect(clippy::too_many_lines, reason = "a list of data")]
 fn house() -> House {
     let in_velero = [
         "home/postgres",
