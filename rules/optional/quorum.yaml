@@ -323,7 +323,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images prune --all`.'
+      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.'
       condition: quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes
       description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreDiskLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

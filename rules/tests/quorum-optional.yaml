@@ -265,8 +265,7 @@ tests:
               summary: "pi-1: 190.7MiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-1: datastore disk space alert cleared"
               action: >-
-                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images
-                prune --all`.
+                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
               condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
@@ -277,8 +276,7 @@ tests:
               summary: "pi-2: 3.725GiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-2: datastore disk space alert cleared"
               action: >-
-                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images
-                prune --all`.
+                See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
               condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'

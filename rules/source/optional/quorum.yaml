@@ -237,7 +237,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: datastore disk space alert cleared
           action: >-
-            See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images prune --all`.
+            See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.
           description: >-
             dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
           runbook_url: /runbooks/StoreDiskLow
