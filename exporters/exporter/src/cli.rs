@@ -208,6 +208,13 @@ pub(crate) enum Verb {
     /// Needs root and smartmontools. Wakes no disk that is asleep. Writes
     /// /var/lib/gjallarhorn-smart/disks.json.
     ReadSmart(SmartFlags),
+    /// Give the state directory to another user; the Helm chart runs this before the exporter
+    #[command(hide = true)]
+    OwnState {
+        /// The id of the user and of the group
+        #[arg(value_name = "ID")]
+        id: u32,
+    },
     /// Record what the roles zfs, pi and node read, for a bug report
     ///
     /// Writes an archive that --root replays on any machine, and says what is in it. Passwords,

@@ -7,6 +7,7 @@ mod explain;
 mod families;
 mod manual;
 mod once;
+mod own_state;
 mod read_smart;
 mod record;
 mod run;
@@ -70,6 +71,7 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::Run(job) => run::run(&options, &job),
         Verb::Setup(flags) => setup::run(&options, paths, &flags),
         Verb::ReadSmart(flags) => read_smart::run(&options, paths, flags),
+        Verb::OwnState { id } => own_state::run(&paths.state, id),
         Verb::Rules(to) => to
             .write_rules()
             .and_then(|text| print(&text))
