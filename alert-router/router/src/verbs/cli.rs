@@ -221,6 +221,14 @@ pub(super) enum NewerVerb {
         #[arg(long)]
         json: bool,
     },
+    /// Keep deleting the pod of a router if it is neither ready nor up to date; the Helm chart runs
+    /// this
+    #[command(hide = true)]
+    ReplaceStuckPods {
+        /// The names of the routers' stateful sets
+        #[arg(value_name = "NAME", required = true)]
+        sets: Vec<String>,
+    },
 }
 
 /// The whole command line: [`Cli`], and the verbs that are newer than [`Verb`].

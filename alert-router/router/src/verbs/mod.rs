@@ -15,6 +15,7 @@ pub mod send_test;
 pub mod serve;
 pub mod setup;
 mod status;
+mod stuck_pods;
 mod system;
 
 use std::process::ExitCode;
@@ -37,16 +38,17 @@ pub const WRONG: u8 = 2;
 /// # Errors
 /// They are those of another command.
 pub fn run_matches(matches: &clap::ArgMatches) -> Result<ExitCode, clap::Error> {
-    let Ok(NewerVerb::Status { json }) = NewerVerb::from_arg_matches(matches) else {
+    let Ok(verb) = NewerVerb::from_arg_matches(matches) else {
         return Cli::from_arg_matches(matches).map(run);
     };
-    Ok(status::run(
-        &Options {
-            allow_unauthenticated: true,
-            ..Options::from_arg_matches(matches)?
-        },
-        json,
-    ))
+    let options = Options {
+        allow_unauthenticated: true,
+        ..Options::from_arg_matches(matches)?
+    };
+    Ok(match verb {
+        NewerVerb::Status { json } => status::run(&options, json),
+        NewerVerb::ReplaceStuckPods { sets } => stuck_pods::run(&options, &sets),
+    })
 }
 
 /// Does what was asked.
