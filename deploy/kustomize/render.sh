@@ -16,11 +16,13 @@ marked() { # FILE: writes standard input there, below a header.
 }
 
 render() { # FOLDER [HELM ARGUMENTS...]
-  local folder=$1 part
+  local folder=$1 part templates
   shift
   for part in exporter quorum router networkpolicy monitoring; do
     mkdir -p "$folder/$part"
-    chart --show-only "templates/$part.yaml" "$@" | marked "$folder/$part/manifests.yaml"
+    templates=(--show-only "templates/$part.yaml")
+    [ $part != router ] || templates+=(--show-only templates/repair.yaml)
+    chart "${templates[@]}" "$@" | marked "$folder/$part/manifests.yaml"
   done
 }
 
@@ -46,6 +48,22 @@ check_web() {
   diff -u "$work/web.yaml" "$work/component.yaml" -I checksum/config || fail "$here/web differs from the Helm chart with web.secret"
 }
 
+# A patch of each ConfigMap must change the pods that mount it.
+check_restart() {
+  local name base pods text
+  mkdir "$work/patched"
+  base=$(realpath --relative-to "$work/patched" "$here/without-operator")
+  for name in exporter quorum router; do
+    pods=()
+    for text in first second; do
+      printf 'resources: [%s]\npatches: [{target: {kind: ConfigMap, name: gjallarhorn-%s}, patch: "- {op: add, path: /data/key, value: %s}"}]\n' \
+        "$base" $name $text >"$work/patched/kustomization.yaml"
+      pods+=("$("$tools/kubectl" kustomize "$work/patched" | grep -A1 -e '- configMap:')")
+    done
+    [ "${pods[0]}" != "${pods[1]}" ] || fail "a patch of the ConfigMap gjallarhorn-$name restarts no pod"
+  done
+}
+
 if [ "${1:-}" != --check ]; then
   render "$here/parts"
   render_house "$here/parts"
@@ -59,6 +77,7 @@ for part in "$work"/*/; do
   diff -u "$here/parts/$(basename "$part")/manifests.yaml" "$part/manifests.yaml" || fail "$here is out of date. Run: cargo xtask generate"
 done
 check_web
+check_restart
 for overlay in microk8s microk8s-addon without-operator pis house; do
   say "== $here/$overlay"
   "$tools/kubectl" kustomize "$here/$overlay" >"$work/manifests.yaml"

@@ -3,7 +3,7 @@
 discordSecret: ""
 
 image:
-  # The images of `make package` have this name after they were imported on a node. To pull them, name your registry.
+  # `make push` writes its registry here. In the sources it is the name of the images of `make images`, to import on a node.
   registry: localhost/gjallarhorn
   # The version of the chart by default.
   tag: ""
@@ -66,6 +66,9 @@ backup:
   #    nightly: {velero: {namespace: velero}}
   # Secrets that the configuration needs. Each is mounted at /etc/gjallarhorn/secrets/NAME.
   secrets: []
+  # The class of the claim for what it remembers; by default the router's. Without both, that stays on its node: set `nodeSelector` then.
+  storageClassName: ""
+  nodeSelector: {}
   resources:
     requests: {cpu: 10m, memory: 24Mi}
     limits: {memory: 128Mi}
@@ -118,8 +121,10 @@ monitoring:
   enabled: true
   # Labels that the operator selects by. kube-prometheus-stack expects the name of its Helm release.
   labels: {release: kube-prometheus-stack}
-  # Replace this default by the release that the cluster's only Prometheus selects, such as that of the addon of MicroK8s. Helm must be
-  # allowed to list Prometheus objects in all namespaces. `helm template` and Argo CD cannot do this.
+  # The namespace of kube-prometheus-stack. The router then asks its Prometheus and Alertmanager.
+  namespace: ""
+  # Take that namespace, and the release in place of the default label, from the cluster's only Prometheus. Helm must be allowed to list
+  # Prometheus and Alertmanager objects. `helm template` and Argo CD cannot do this.
   detect: true
   interval: 15s
   rules:
@@ -137,10 +142,10 @@ monitoring:
   dashboards:
     enabled: true
     labels: {grafana_dashboard: "1"}
-    # For a Grafana that reads dashboards only in its own namespace. By default that of the release, or the addon's if it is detected.
+    # For a Grafana that reads dashboards only in its own namespace. By default that of the release, or that of MicroK8s' addon.
     namespace: ""
 
 networkPolicy:
   enabled: true
-  # The namespaces of Prometheus and Alertmanager.
+  # The namespaces of Prometheus and Alertmanager. That of `monitoring` is added.
   namespaces: [observability, monitoring]

@@ -222,7 +222,7 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- $paths := list }}
 {{- range $path, $_ := .root.Files.Glob "files/rules/*.yaml" }}{{ $paths = append $paths $path }}{{ end }}
 {{- if not $paths }}
-{{- fail "the chart has no alert rules, because its symbolic links are missing. Copy it with `cp -rL`, or use `helm package`" }}
+{{- fail "the chart has no alert rules, because its symbolic links are missing. Install the chart that `make push` has pushed" }}
 {{- end }}
 {{- range $set := list "house" "optional" }}
 {{- $files := get $rules $set | default list }}

@@ -29,6 +29,38 @@ image: {{ if and $old (not $image.tag) }}localhost/gjallarhorn{{ else }}{{ $imag
 imagePullPolicy: {{ ternary "Never" $image.pullPolicy $old }}
 {{- end }}
 
+{{/* Not empty if `image.tag` names a release before 0.4.0, whose programs lack the commands that prepare a node and repair a router. */}}
+{{- define "gjallarhorn.hasOldImage" -}}
+{{- if regexMatch `^0\.[1-3]\.` (toString .Values.image.tag) }}true{{ end }}
+{{- end }}
+
+{{/* The volume for a state directory at this `path` of the node. */}}
+{{- define "gjallarhorn.stateOnNode" -}}
+{{- if include "gjallarhorn.hasOldImage" .root -}}
+- {name: state, emptyDir: {}}
+{{- else -}}
+- {name: state, hostPath: {path: {{ .path }}, type: DirectoryOrCreate}}
+{{- end }}
+{{- end }}
+
+{{/* The kubelet creates that directory for root, and does not apply `fsGroup` to it. */}}
+{{- define "gjallarhorn.ownState" -}}
+{{- if not (include "gjallarhorn.hasOldImage" .root) -}}
+initContainers:
+  - name: own-state
+    {{- include "gjallarhorn.image" . | nindent 4 }}
+    args: [own-state, "65534"]
+    securityContext:
+      runAsNonRoot: false
+      runAsUser: 0
+      readOnlyRootFilesystem: true
+      allowPrivilegeEscalation: false
+      capabilities: {drop: [ALL], add: [CHOWN, DAC_OVERRIDE]}
+    resources: {{- toYaml .values.resources | nindent 6 }}
+    volumeMounts: [{name: state, mountPath: /var/lib/gjallarhorn}]
+{{- end }}
+{{- end }}
+
 {{/* The annotation of a pod that changes with its program, even if the tag does not. scripts/image.py writes the file. */}}
 {{- define "gjallarhorn.imageChecksum" -}}
 {{- with .root.Files.Get (print "files/checksums/" .program) }}
@@ -91,27 +123,58 @@ affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 
 {{/*
-The `labels` of rules and monitors, and the `namespace` of dashboards. If the label `release` is the default and the cluster's only
-Prometheus selects another one, that is used. The Grafana of MicroK8s' addon reads dashboards only in its own namespace.
-`withoutVolume` names that Prometheus if its data ends with its pod.
+What the chart knows of kube-prometheus-stack: from the values, or from the cluster's only Prometheus.
+  labels         of rules and monitors. If the label `release` is the default and that Prometheus selects another one, that is used
+  namespace      of Prometheus and Alertmanager
+  dashboards     their namespace. The Grafana of MicroK8s' addon reads them only in its own
+  servers        the keys `prometheus` and `alertmanagers` of the router
+  withoutVolume  names that Prometheus if its data ends with its pod
 */}}
 {{- define "gjallarhorn.stack" -}}
 {{- $monitoring := .Values.monitoring }}
 {{- $labels := deepCopy (default dict $monitoring.labels) }}
-{{- $namespace := $monitoring.dashboards.namespace }}
+{{- $namespace := $monitoring.namespace }}
+{{- $servers := dict }}
+{{- with $namespace }}
+{{- $_ := set $servers "prometheus" (printf "http://prometheus-operated.%s:9090" .) }}
+{{- $_ := set $servers "alertmanagers" (list (printf "http://alertmanager-operated.%s:9093" .)) }}
+{{- end }}
 {{- $withoutVolume := "" }}
 {{- if and $monitoring.detect (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Prometheus") }}
 {{- $all := (lookup "monitoring.coreos.com/v1" "Prometheus" "" "").items | default list }}
 {{- if eq (len $all) 1 }}
-{{- $release := dig "spec" "ruleSelector" "matchLabels" "release" "" (first $all) }}
+{{- $prometheus := first $all }}
+{{- $release := dig "spec" "ruleSelector" "matchLabels" "release" "" $prometheus }}
 {{- if and $release (eq (toString $labels.release) "kube-prometheus-stack") }}{{ $_ := set $labels "release" $release }}{{ end }}
-{{- if eq $release "kube-prom-stack" }}{{ $namespace = default (first $all).metadata.namespace $namespace }}{{ end }}
-{{- if not (dig "spec" "storage" "volumeClaimTemplate" "spec" "" (first $all)) }}
-{{- $withoutVolume = printf "%s/%s" (first $all).metadata.namespace (first $all).metadata.name }}
+{{- /* Other installations of the operator come with network policies, and a server that the router cannot reach would ring. */}}
+{{- $isStack := or $release (hasPrefix "kube-prometheus-stack" (dig "metadata" "labels" "chart" "" $prometheus)) }}
+{{- if and $isStack (not $namespace) }}
+{{- $namespace = $prometheus.metadata.namespace }}
+{{- with include "gjallarhorn.operated" (dict "server" $prometheus "port" 9090) }}{{ $_ := set $servers "prometheus" . }}{{ end }}
+{{- if .Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Alertmanager" }}
+{{- $alertmanagers := (lookup "monitoring.coreos.com/v1" "Alertmanager" $namespace "").items | default list }}
+{{- if eq (len $alertmanagers) 1 }}
+{{- with include "gjallarhorn.operated" (dict "server" (first $alertmanagers) "port" 9093) }}{{ $_ := set $servers "alertmanagers" (list .) }}{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- toYaml (dict "labels" $labels "namespace" $namespace "withoutVolume" $withoutVolume) }}
+{{- if not (dig "spec" "storage" "volumeClaimTemplate" "spec" "" $prometheus) }}
+{{- $withoutVolume = printf "%s/%s" $prometheus.metadata.namespace $prometheus.metadata.name }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $dashboards := $monitoring.dashboards.namespace }}
+{{- if eq (toString $labels.release) "kube-prom-stack" }}{{ $dashboards = default $namespace $dashboards }}{{ end }}
+{{- toYaml (dict "labels" $labels "namespace" $namespace "dashboards" $dashboards "servers" $servers "withoutVolume" $withoutVolume) }}
+{{- end }}
+
+{{/* The URL of a `server` of the operator with this `port`. Empty if it cannot be reached with plain HTTP through the operator's Service. */}}
+{{- define "gjallarhorn.operated" -}}
+{{- with .server }}
+{{- if not (or .spec.listenLocal .spec.serviceName (dig "spec" "web" "tlsConfig" "" .)) -}}
+http://{{ lower .kind }}-operated.{{ .metadata.namespace }}:{{ $.port }}{{ .spec.routePrefix | default "" | trimSuffix "/" }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* The label selector for the pods of a component. That of the router includes its standby. */}}

@@ -3,6 +3,22 @@
 {{- $scope := dict "root" $ "component" "backup" "program" "gjallarhorn-exporter" "values" . }}
 {{- $secrets := concat .secrets (compact (list $.Values.web.secret)) | uniq }}
 {{- $name := include "gjallarhorn.name" $scope }}
+{{- /* A claim follows the pod, or keeps it on its node. Without the router, the cluster may have no storage class. */}}
+{{- $hasClaim := or $.Values.router.enabled .storageClassName }}
+{{- if $hasClaim }}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: {{ $name }}
+  labels: {{- include "gjallarhorn.labels" $scope | nindent 4 }}
+spec:
+  accessModes: [ReadWriteOnce]
+  {{- with .storageClassName | default $.Values.router.storage.className }}
+  storageClassName: {{ . }}
+  {{- end }}
+  resources: {requests: {storage: 1Gi}}
+---
+{{- end }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -75,6 +91,9 @@ spec:
         runAsGroup: 65534
         fsGroup: 65534
         seccompProfile: {type: RuntimeDefault}
+      {{- if not $hasClaim }}
+      {{- include "gjallarhorn.ownState" $scope | nindent 6 }}
+      {{- end }}
       containers:
         - name: backup
           {{- include "gjallarhorn.container" $scope | nindent 10 }}
@@ -91,7 +110,11 @@ spec:
             {{- include "gjallarhorn.secretMounts" $secrets | nindent 12 }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
-        - {name: state, emptyDir: {}}
+        {{- if $hasClaim }}
+        - {name: state, persistentVolumeClaim: {claimName: {{ $name }}}}
+        {{- else }}
+        {{- include "gjallarhorn.stateOnNode" (dict "root" $ "path" "/var/lib/gjallarhorn-backup") | nindent 8 }}
+        {{- end }}
         {{- include "gjallarhorn.secretVolumes" $secrets | nindent 8 }}
 {{- end }}
 {{- end }}

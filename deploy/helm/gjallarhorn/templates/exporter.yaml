@@ -41,6 +41,7 @@ spec:
         fsGroup: 65534
         supplementalGroups: [{{ .deviceGroup }}]
         seccompProfile: {type: RuntimeDefault}
+      {{- include "gjallarhorn.ownState" $scope | nindent 6 }}
       containers:
         - name: exporter
           {{- include "gjallarhorn.container" $scope | nindent 10 }}
@@ -75,7 +76,7 @@ spec:
             {{- end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
-        - {name: state, emptyDir: {}}
+        {{- include "gjallarhorn.stateOnNode" (dict "root" $ "path" "/var/lib/gjallarhorn") | nindent 8 }}
         - {name: proc, hostPath: {path: /proc}}
         - {name: sys, hostPath: {path: /sys}}
         - {name: dev, hostPath: {path: /dev}}

@@ -72,7 +72,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "gjallarhorn.name" (dict "root" $ "component" "dashboard") }}-{{ base $path | trimSuffix ".json" | trimPrefix "gjallarhorn-" }}
-  {{- with $stack.namespace }}
+  {{- with $stack.dashboards }}
   namespace: {{ . }}
   {{- end }}
   labels: {{- merge (include "gjallarhorn.labels" (dict "root" $ "component" "dashboard") | fromYaml) $monitoring.dashboards.labels | toYaml | nindent 4 }}

@@ -1,4 +1,8 @@
 {{- if .Values.networkPolicy.enabled }}
+{{- $namespaces := .Values.networkPolicy.namespaces | default list }}
+{{- if .Values.monitoring.enabled }}
+{{- $namespaces = append $namespaces (include "gjallarhorn.stack" . | fromYaml).namespace | compact | uniq }}
+{{- end }}
 {{- /* Pods in the host's network, the exporter and quorum, are not subject to network policies. */}}
 {{- range $component, $port := dict "router" 19193 "backup" 19138 }}
 {{- if (index $.Values $component).enabled }}
@@ -21,7 +25,7 @@ spec:
         - podSelector: {}
         - namespaceSelector:
             matchExpressions:
-              - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson $.Values.networkPolicy.namespaces }}}
+              - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson $namespaces }}}
       {{- end }}
 {{- end }}
 {{- end }}

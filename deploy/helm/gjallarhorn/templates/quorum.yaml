@@ -68,7 +68,7 @@ spec:
             {{- end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}}}
-        - {name: state, emptyDir: {}}
+        - {name: state, hostPath: {path: /var/lib/gjallarhorn-quorum, type: DirectoryOrCreate}}
         - {name: proc, hostPath: {path: /proc}}
         - {name: sys, hostPath: {path: /sys}}
         - {name: snap, hostPath: {path: /snap}}

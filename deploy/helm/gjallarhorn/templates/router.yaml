@@ -19,6 +19,9 @@
 {{- $_ := set $defaults "senders" (dict "alertmanager" (dict "expect_rules" true)) }}
 {{- end }}
 {{- end }}
+{{- if and $.Values.monitoring.enabled (not (include "gjallarhorn.hasOldImage" $)) }}
+{{- $defaults = merge $defaults (include "gjallarhorn.stack" $ | fromYaml).servers }}
+{{- end }}
 {{- /* Quiet hours in UTC would hold back warnings by day in much of the world. */}}
 {{- if not .timeZone }}
 {{- $_ := set $defaults "timing" (dict "quiet_hours" "off") }}
@@ -108,7 +111,7 @@ spec:
         {{- include "gjallarhorn.imageChecksum" $scope }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
-      # The kubelet does not evict such a pod when a disk is full. It would then delete the image, which may be in no registry.
+      # The kubelet does not evict such a pod when a disk is full. It would then delete the image, and the registry may be down.
       priorityClassName: system-cluster-critical
       automountServiceAccountToken: false
       securityContext:
@@ -148,6 +151,7 @@ spec:
         storageClassName: {{ . }}
         {{- end }}
         resources: {requests: {storage: {{ .storage.size }}}}
+{{- include "gjallarhorn.trial" (merge (dict "config" $config "secrets" $secrets) $scope) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -58,6 +58,24 @@ spec:
         fsGroup: 65534
         supplementalGroups: [44]
         seccompProfile: {type: RuntimeDefault}
+      initContainers:
+        - name: own-state
+          image: localhost/gjallarhorn/gjallarhorn-exporter:0.4.0
+          imagePullPolicy: IfNotPresent
+          args: [own-state, "65534"]
+          securityContext:
+            runAsNonRoot: false
+            runAsUser: 0
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL], add: [CHOWN, DAC_OVERRIDE]}
+          resources:
+            limits:
+              memory: 64Mi
+            requests:
+              cpu: 10m
+              memory: 16Mi
+          volumeMounts: [{name: state, mountPath: /var/lib/gjallarhorn}]
       containers:
         - name: exporter
           image: localhost/gjallarhorn/gjallarhorn-exporter:0.4.0
@@ -94,7 +112,7 @@ spec:
             - {name: run-udev, mountPath: /host/run/udev, readOnly: true}
       volumes:
         - {name: config, configMap: {name: gjallarhorn-exporter}}
-        - {name: state, emptyDir: {}}
+        - {name: state, hostPath: {path: /var/lib/gjallarhorn, type: DirectoryOrCreate}}
         - {name: proc, hostPath: {path: /proc}}
         - {name: sys, hostPath: {path: /sys}}
         - {name: dev, hostPath: {path: /dev}}

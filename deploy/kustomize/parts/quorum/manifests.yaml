@@ -91,7 +91,7 @@ spec:
             - {name: hidden, mountPath: /host/var/snap/microk8s/common, readOnly: true}
       volumes:
         - {name: config, configMap: {name: gjallarhorn-quorum}}
-        - {name: state, emptyDir: {}}
+        - {name: state, hostPath: {path: /var/lib/gjallarhorn-quorum, type: DirectoryOrCreate}}
         - {name: proc, hostPath: {path: /proc}}
         - {name: sys, hostPath: {path: /sys}}
         - {name: snap, hostPath: {path: /snap}}

@@ -71,7 +71,7 @@ spec:
         - effect: NoSchedule
           key: node.kubernetes.io/disk-pressure
           operator: Exists
-      # The kubelet does not evict such a pod when a disk is full. It would then delete the image, which may be in no registry.
+      # The kubelet does not evict such a pod when a disk is full. It would then delete the image, and the registry may be down.
       priorityClassName: system-cluster-critical
       automountServiceAccountToken: false
       securityContext:
@@ -122,3 +122,80 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 1Gi}}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: gjallarhorn-repair
+  labels:
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/component: repair
+    app.kubernetes.io/version: "0.4.0"
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: gjallarhorn-repair
+  labels:
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/component: repair
+    app.kubernetes.io/version: "0.4.0"
+rules:
+  # Without names, because Kustomize would take them for those of ConfigMaps and add a hash.
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [pods]
+    resourceNames: [gjallarhorn-router-0]
+    verbs: [get, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: gjallarhorn-repair
+  labels:
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/component: repair
+    app.kubernetes.io/version: "0.4.0"
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: gjallarhorn-repair}
+subjects: [{kind: ServiceAccount, name: gjallarhorn-repair}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: gjallarhorn-repair
+  labels:
+    app.kubernetes.io/name: gjallarhorn
+    app.kubernetes.io/instance: gjallarhorn
+    app.kubernetes.io/component: repair
+    app.kubernetes.io/version: "0.4.0"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: gjallarhorn-repair
+      app.kubernetes.io/instance: gjallarhorn
+      app.kubernetes.io/component: repair
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: gjallarhorn-repair
+        app.kubernetes.io/instance: gjallarhorn
+        app.kubernetes.io/component: repair
+    spec:
+      enableServiceLinks: false
+      serviceAccountName: gjallarhorn-repair
+      automountServiceAccountToken: true
+      securityContext: {runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, seccompProfile: {type: RuntimeDefault}}
+      containers:
+        - name: repair
+          image: localhost/gjallarhorn/gjallarhorn-router:0.4.0
+          imagePullPolicy: IfNotPresent
+          args: [replace-stuck-pods, gjallarhorn-router]
+          securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          resources: {requests: {cpu: 1m, memory: 8Mi}, limits: {memory: 64Mi}}
