@@ -4,7 +4,7 @@
 # `stack` runs only if GJALLARHORN_STACK names a chart of kube-prometheus-stack.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-scripts/setup.sh build peers restic guest dqlite package
+scripts/setup.sh build peers restic guest dqlite package bench
 cargo build --locked --workspace
 scripts/static-build.sh x86_64-unknown-linux-musl
 for bench in ${BENCHES:-size together zfs_datasets pi house all_roles backup read_back quorum rules stack router lost_disk criterion}; do

@@ -4,8 +4,7 @@
     scripts/image.py [ARCHITECTURE...]
 
 Each image has an index for all architectures (amd64 and arm64), and nothing in it but the program, its state folder and the time
-zones of this machine. It runs as the user 65534. The same sources and time zones give the same bytes. To publish one:
-skopeo copy --all oci-archive:FILE docker://REGISTRY/NAME:VERSION
+zones of this machine. It runs as the user 65534. The same sources and time zones give the same bytes. scripts/push.sh publishes them.
 """
 import gzip
 import hashlib

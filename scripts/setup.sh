@@ -17,6 +17,9 @@
 #   package Python, to download the C compiler and linker for static builds into the cache
 #   emulator  QEMU's user emulation, to run the static programs of the other architecture
 #   x86_64-*, aarch64-*  `strip` for a target of Rust
+#   bench   the YAML module of Python
+#   push    skopeo
+#   apt-source  what writes and signs the lists of an apt source
 #   prove   lintian, git, curl, nftables
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
@@ -54,6 +57,9 @@ needs() {
     emulator) echo 'qemu-aarch64-static qemu-user-static' ;;
     x86_64-*) echo 'x86_64-linux-gnu-strip binutils-x86-64-linux-gnu' ;;
     aarch64-*) echo 'aarch64-linux-gnu-strip binutils-aarch64-linux-gnu' ;;
+    push) echo 'skopeo skopeo' ;;
+    apt-source) printf '%s\n' 'apt-ftparchive apt-utils' 'gpg gpg' 'gpg-agent gpg-agent' ;;
+    bench) echo '/usr/share/doc/python3-yaml python3-yaml' ;;
     fuzz) echo 'g++ g++' ;;
     package)
       printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg'

@@ -68,7 +68,7 @@ def order(name: str, objects: list[dict], parts: dict, needs: dict) -> list[str]
 
 def versions(objects: list[dict]) -> list[str]:
     """The charts and images of a part with their versions."""
-    charts = (one["spec"]["chart"]["spec"] for one in objects if one["kind"] == "HelmRelease")
+    charts = (one["spec"]["chart"]["spec"] for one in objects if one["kind"] == "HelmRelease" and "chart" in one["spec"])
     return sorted({f"{chart['chart']} {chart['version']}" for chart in charts if "version" in chart} | set(images(objects)))
 
 

@@ -8,11 +8,12 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 python() { "$tools/python/bin/python" "$@"; }
 
-# What `flux bootstrap` and the user do: the folder flux-system, all parts, and the chart without symbolic links, which Flux leaves out.
+# What `flux bootstrap` and the user do: the folder flux-system, and all parts.
 cp -r deploy/cluster/{kustomization.yaml,parts} "$work"
-mkdir "$work/flux-system" "$work/charts"
+mkdir "$work/flux-system"
 echo 'resources: []' >"$work/flux-system/kustomization.yaml"
-cp -rL deploy/helm/gjallarhorn "$work/charts/"
+cp -rL deploy/helm/gjallarhorn "$work/chart"
+cmp deploy/gitops/flux.yaml deploy/cluster/parts/gjallarhorn/flux.yaml
 sed -i 's/^  # - parts/  - parts/' "$work/kustomization.yaml"
 sed -i 's/# backup: {/backup: {/' "$work/parts/gjallarhorn/release.yaml"
 
@@ -30,7 +31,7 @@ python deploy/cluster/check.py "$work" deploy/cluster/README.md
 (for file in "$work"/*.yaml; do [ "$file" = "$work/kustomization.yaml" ] || { echo ---; cat "$file"; }; done) |
   python deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35
 tests/rig/peers/peer.sh amtool check-config "$work/alertmanager.yml" >/dev/null
-"$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" --values "$work/gjallarhorn-values.yml" >/dev/null
+"$tools/helm" template gjallarhorn "$work/chart" --values "$work/gjallarhorn-values.yml" >/dev/null
 
 mkdir "$work/two"
 cp "$work"/*.yaml "$work/two"
@@ -40,10 +41,10 @@ for part in gjallarhorn monitoring; do
 done
 python deploy/cluster/check.py "$work/two" deploy/cluster/README.md
 tests/rig/peers/peer.sh amtool check-config "$work/two/alertmanager.yml" >/dev/null
-two=$("$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" --namespace gjallarhorn --values "$work/two/gjallarhorn-values.yml")
+two=$("$tools/helm" template gjallarhorn "$work/chart" --namespace gjallarhorn --values "$work/two/gjallarhorn-values.yml")
 standby=$(grep -o 'http://.*-standby.*:19193' "$work/two/alertmanager.yml")
 [[ $two == *"url: $standby"* ]] || fail "with two routers, Alertmanager does not send to the standby"
 
-rm -r "$work/charts/gjallarhorn/files/rules"
-! refusal=$("$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" 2>&1) || fail "the chart can be installed without alert rules"
+rm -r "$work/chart/files/rules"
+! refusal=$("$tools/helm" template gjallarhorn "$work/chart" 2>&1) || fail "the chart can be installed without alert rules"
 [[ $refusal == *'has no alert rules'* ]] || fail "the chart without alert rules is refused for another reason: $refusal"

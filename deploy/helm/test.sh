@@ -98,6 +98,33 @@ router --set router.standby.enabled=true --set router.config.external_url=http:/
 [[ $out == *'role: primary'*'role: standby'*podAntiAffinity* && $out != *pi.lan*pi.lan* ]] ||
   fail "the standby is not on another node, or has the links of the primary"
 
+router --set monitoring.namespace=stack
+has 'prometheus: http://prometheus-operated.stack:9090' "the router does not know Prometheus"
+has 'http://alertmanager-operated.stack:9093' "the router does not know Alertmanager"
+router --set monitoring.namespace=stack,router.config.prometheus=http://mine:9090
+lacks prometheus-operated "the URL of the user does not win"
+render --show-only templates/networkpolicy.yaml --set monitoring.namespace=stack
+has '"stack"' "the stack may not reach the router"
+render --values "$chart/ci/addon-values.yaml" --show-only templates/monitoring.yaml
+has 'namespace: observability' "the Grafana of the addon does not see the dashboards"
+
+for values in router.enabled=true router.enabled=false; do
+  render --set "backup.enabled=true,monitoring.enabled=false,$values"
+  lacks '{name: state, emptyDir' "with $values, a new pod loses its state"
+done
+render --set router.standby.enabled=true,monitoring.enabled=false
+has 'replace-stuck-pods, release-name-gjallarhorn-router, release-name-gjallarhorn-router-standby]' "nothing repairs both routers"
+render --set image.tag=0.3.0,backup.enabled=true,monitoring.enabled=false
+for command in own-state replace-stuck-pods; do lacks $command "an image of 0.3.0 gets the command $command"; done
+
+for file in deploy/gitops/*.yaml; do
+  [ "$(wc -l <"$file")" -le 30 ] || fail "$file has more than 30 lines"
+  "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.32 <"$file"
+  sed -En '/^ *values(Object)?:/,$p' "$file" | tail -n +2 >"$work/values.yaml"
+  router --values "$work/values.yaml"
+  has secrets/discord/url "$file does not name the webhook"
+done
+
 render --show-only templates/quorum.yaml
 has '/host/snap, readOnly: true, mountPropagation: HostToContainer' "the pod does not see a refreshed snap"
 has 'name: hidden, mountPath: /host/var/snap/microk8s/common,' "the pod sees the volumes of other pods"
@@ -131,6 +158,8 @@ render
 mkdir -p "$chart/files/checksums"
 for program in exporter router; do echo "rebuilt-$program" >"$chart/files/checksums/gjallarhorn-$program"; done
 render --set backup.enabled=true,smart.enabled=true,router.standby.enabled=true,monitoring.enabled=false
+# A pod has one checksum, also if it has two containers.
+out=$(sed '/name: own-state/{n;d}' <<<"$out")
 for program in exporter router; do
   [ "$(grep -c "checksum/image: .rebuilt-$program" <<<"$out")" = "$(grep -c " image: .*$program:" <<<"$out")" ] ||
     fail "a rebuilt image of the $program does not restart all its pods"

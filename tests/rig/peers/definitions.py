@@ -23,6 +23,7 @@ ADDON = f"{GITHUB}/prometheus-community/helm-charts/825206018fb8f70de57a714bb715
 
 # Group, version, kind, plural and scope.
 KINDS = [
+    ("argoproj.io", "v1alpha1", "Application", "applications", "Namespaced"),
     ("bitnami.com", "v1alpha1", "SealedSecret", "sealedsecrets", "Namespaced"),
     ("cert-manager.io", "v1", "ClusterIssuer", "clusterissuers", "Cluster"),
     ("helm.toolkit.fluxcd.io", "v2", "HelmRelease", "helmreleases", "Namespaced"),
@@ -32,6 +33,7 @@ KINDS = [
     ("monitoring.coreos.com", "v1", "ServiceMonitor", "servicemonitors", "Namespaced"),
     ("snapshot.storage.k8s.io", "v1", "VolumeSnapshotClass", "volumesnapshotclasses", "Cluster"),
     ("source.toolkit.fluxcd.io", "v1", "HelmRepository", "helmrepositories", "Namespaced"),
+    ("source.toolkit.fluxcd.io", "v1", "OCIRepository", "ocirepositories", "Namespaced"),
     ("traefik.io", "v1alpha1", "Middleware", "middlewares", "Namespaced"),
 ]
 VELERO_KINDS = {

@@ -1,23 +1,8 @@
-apiVersion: v1
-kind: Namespace
-metadata: {name: gjallarhorn}
----
 apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: gjallarhorn, namespace: gjallarhorn}
 spec:
-  interval: 1h
-  timeout: 15m
-  install: {remediation: {retries: 3}}
-  chart:
-    spec:
-      # The copy of the chart in this repository. A change in it takes effect with a new `version` in its Chart.yaml: see README.md.
-      # With `Revision`, every commit about any app would store the whole release in the cluster again.
-      chart: ./charts/gjallarhorn
-      reconcileStrategy: ChartVersion
-      sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}
   values:
-    discordSecret: discord
     router:
       # It must keep working while the node with the pool is down.
       nodeSelector: {monitoring: "true"}
@@ -30,15 +15,13 @@ spec:
       config:
         # The Watchdog arrives every minute. If it is missing for so long, you are notified that Prometheus or Alertmanager has failed.
         timing: {watchdog_after: 5m}
-        # For the numbers on the router's page /wall.
-        prometheus: http://prometheus-operated.monitoring:9090
         # For the links "I'm on it" and "Silence 4 h" in a message: the address of a node, or a name with a dot.
         # external_url: http://192.168.1.11:30193
-        alertmanagers:
-          - http://alertmanager-operated.monitoring:9093
+        # two-routers: alertmanagers:
+          # two-routers: - http://alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-0.alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-1.alertmanager-operated.monitoring:9093
     # Rules for node_exporter, kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
-    monitoring: {rules: {house: [hosts, kubernetes, certificates, gitops, stores, watchers]}}
+    monitoring: {namespace: monitoring, rules: {house: [hosts, kubernetes, certificates, gitops, stores, watchers]}}
     # Remove the # when the parts velero and offsite run. Then you are notified if a backup is late.
     # backup: {enabled: true, config: {targets: {cluster: {velero: {}, pool: tank}, offsite: {cronjobs: {selector: backup=yes}}}}}
