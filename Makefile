@@ -1,5 +1,5 @@
 # Each verb is one script; `make help` lists them.
-.PHONY: help run demo test test-system prove bench lint deb images sbom package
+.PHONY: help run demo test test-system prove bench lint deb images sbom package push release
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
@@ -36,3 +36,9 @@ sbom: ## the lists of dependencies, in dist
 
 package: ## deb, images and sbom
 	@scripts/package.sh $(ARCH)
+
+push: ## both images and the chart, to REGISTRY=HOST/PATH; writes the files for Flux and Argo CD to dist
+	@scripts/push.sh $(ARCH)
+
+release: ## what the workflow does for TAG=vVERSION: push, and the files of the release in dist/release
+	@scripts/publish.sh

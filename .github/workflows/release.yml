@@ -1,4 +1,4 @@
-# A tag such as v0.2.0 makes a release with the packages and the chart, and publishes the images.
+# A tag such as v0.4.0 pushes the images and the chart to GHCR, and then makes a release with the packages: see CONTRIBUTING.md.
 name: release
 on:
   push:
@@ -17,19 +17,18 @@ jobs:
     timeout-minutes: 90
     env:
       GH_TOKEN: ${{ github.token }}
-      GJALLARHORN_HOME: ${{ github.server_url }}/${{ github.repository }}
-      IMAGES: ghcr.io/${{ github.repository_owner }}
     steps:
       - uses: actions/checkout@v4
       - run: rustup default 1.95
-      - run: make package
-      - run: |
-          sed -i "s|registry: localhost/gjallarhorn|registry: ${IMAGES,,}|" deploy/helm/gjallarhorn/values.yaml
-          helm package deploy/helm/gjallarhorn --destination dist
-      - run: gh release create "$GITHUB_REF_NAME" --title "$GITHUB_REF_NAME" --notes-file CHANGELOG.md dist/*.deb dist/*.tgz dist/*.cdx.json dist/SHA256SUMS
-      - run: |
-          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          for file in dist/*.oci.tar; do
-            name=$(basename "$file" .oci.tar)
-            skopeo copy --all "oci-archive:$file" "docker://${IMAGES,,}/${name%_*}:${name##*_}"
-          done
+      - name: Refuse to write over the images of a release
+        run: if gh release view "$GITHUB_REF_NAME"; then exit 1; fi
+      - run: make release
+        env:
+          TAG: ${{ github.ref_name }}
+          REGISTRY: ghcr.io/${{ github.repository_owner }}
+          REGISTRY_USER: ${{ github.actor }}
+          REGISTRY_PASSWORD: ${{ github.token }}
+          APT_SIGNING_KEY: ${{ secrets.APT_SIGNING_KEY }}
+          GJALLARHORN_HOME: ${{ github.server_url }}/${{ github.repository }}
+      # gh keeps the release a draft until all files are attached.
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file dist/release-notes.md dist/release/*
