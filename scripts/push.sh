@@ -52,8 +52,11 @@ log_in() {
   # Before the first push the list does not exist, which is no error.
   reply=$(skopeo --command-timeout 60s list-tags "${skopeo_flags[@]}" "docker://$address/gjallarhorn" 2>&1) && return
   case ${reply,,} in
-    *'pinging container registry'*) fail "$reply"$'\n'"Cannot reach $host. For plain HTTP, write REGISTRY=http://$address" 69 ;;
-    *unauthorized* | *'authentication required'*) fail "$host needs a login. Set REGISTRY_USER and REGISTRY_PASSWORD." 77 ;;
+    *'pinging container registry'*) fail "$reply"$'\n'"Cannot reach $host. The address of a registry without TLS begins with http://" 69 ;;
+    # Some registries also say this to a known user, about a list that does not exist.
+    *unauthorized* | *'authentication required'* | *denied*)
+      skopeo login --get-login "$host" >/dev/null 2>&1 || fail "$host needs a login. Set REGISTRY_USER and REGISTRY_PASSWORD." 77
+      ;;
   esac
 }
 
