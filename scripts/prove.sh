@@ -6,7 +6,7 @@
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
-scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package prove
+scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package push apt-source prove
 unpack_peers >/dev/null
 for package in prometheus{,-alertmanager,-node-exporter}; do tests/rig/peers/debian.sh "$package" sid >/dev/null; done
 results=benches/results/prove.md
@@ -69,6 +69,12 @@ upgrades() {
 ordinary_life() {
   build f97d868a
   tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases" AT_ONCE=4
+}
+
+# Tests that begin with the programs of 0.3.0.
+from_the_last_release() { # FILTERSET [NAME=VALUE...]
+  build e8e38c68
+  tests "$@" GJALLARHORN_RELEASES="$releases"
 }
 
 # Describes each library of the product as cargo-semver-checks does. That program would check all dependencies anew for each crate.
@@ -221,7 +227,7 @@ needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
 # because each part takes hours.
-others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)'
+others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::(live|publishing)|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)'
 pools='test(/^guest::/)'
 board='test(/^pi::/)'
 waiting='test(/^(gaps|restarts|troubles|two_routers::faults)::/)'
@@ -243,11 +249,13 @@ step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOU
 step 'coverage beside restic restore, 100 set-ups' tests 'test(/^restore::/)'
 step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
-needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure)::/)'
+needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
 needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^kubernetes::advice::/)'
-needs=$operator step 'the operator on a Kubernetes node' tests 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|rights|secrets|argo_cd|flux)::/)'
-needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Argo CD and Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::(secrets|argo_cd)::/)'
-needs="$operator GJALLARHORN_SEALED_SECRETS GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' tests 'test(/^kubernetes::flux::/)'
+needs="$operator ./.git" step 'the operator on a Kubernetes node' from_the_last_release 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|rights|secrets|argo_cd|flux)::/)'
+needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
+needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_the_last_release 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
+needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' from_the_last_release 'test(/^kubernetes::flux::/)' AT_ONCE=2
+needs=./.git step 'a release in a registry and an apt source' from_the_last_release 'test(/^releases::publishing::/)'
 needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'

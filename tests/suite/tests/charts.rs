@@ -82,6 +82,14 @@ storage=$(sed -n 's/^ *storageSpec://p' "$checkout/deploy/cluster/parts/monitori
 kubectl -n observability patch prometheus kube-prom-stack --type merge --patch "spec: {storage: $storage}" >&2
 chart
 warnings with-volume
+url() { # NAME SPEC: what the router is told of a Prometheus with these settings
+  kubectl -n observability patch prometheus kube-prom-stack --type merge --patch "spec: $2" >&2
+  chart
+  echo "$1:" "$(kubectl -n gjallarhorn get configmap gjallarhorn-router -o jsonpath='{.data.router\.yaml}' | sed -n 's/^prometheus: //p')."
+}
+url plain '{routePrefix: /}'
+url prefixed '{routePrefix: /prometheus}'
+url unreachable '{listenLocal: true}'
 stack monitoring kube-prometheus-stack
 chart
 installed both
@@ -114,6 +122,13 @@ fn the_addon_of_microk8s_accepts_and_selects_the_chart_and_its_overlay() -> Resu
         counts("without-volume") == [1] && counts("with-volume") == [0],
         "{said}"
     );
+    for url in [
+        "plain: http://prometheus-operated.observability:9090.",
+        "prefixed: http://prometheus-operated.observability:9090/prometheus.",
+        "unreachable: .",
+    ] {
+        ensure!(said.contains(url), "{url}: {said}");
+    }
     // A Prometheus that has selected the chart so far keeps it.
     ensure!(
         matches!(counts("both")[..], [0, rules, 0, dashboards] if rules > 0 && dashboards > 0),

@@ -1,15 +1,18 @@
-//! The Helm chart and the Kustomize overlays on a real node, with the images of `make package` and
-//! the commands of `docs/kubernetes.md`. Only `make prove` runs this.
+//! The Helm chart and the Kustomize overlays on a real node, with the images of `make images` and
+//! the commands of `docs/gitops.md` and `docs/kubernetes.md`. Only `make prove` runs this.
 
 mod advice;
 mod argo_cd;
 mod chart;
 mod disk_pressure;
 mod flux;
+mod gitops;
 mod incident;
+mod kustomize;
 mod operator;
 mod rights;
 mod secrets;
+mod state;
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -20,7 +23,7 @@ use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::kubernetes_node::Node;
 use gjallarhorn_rig::peer::{Package, given, provide};
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_rig::process::Running;
+use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::until;
 use gjallarhorn_suite::runbook::{section, yaml_block};
 use gjallarhorn_suite::tree;
@@ -53,15 +56,58 @@ exec python3 -m http.server --cgi --bind 10.90.0.1 18099
 fn start_node() -> Result<Node> {
     let node = Node::start()?;
     node.add_our_images()?;
+    make_machine(&node)?;
+    Ok(node)
+}
+
+fn make_machine(node: &Node) -> Result<()> {
     // A post-renderer of Helm.
     let script = "#!/bin/sh\nsed 's#hostPath: {path: /#hostPath: {path: /var/lib/machine/#'\n";
     node.shell(&format!(
-        "mkdir -p /var/lib/machine/{{proc,sys,dev,etc,usr/lib,run/systemd}}
+        "mkdir -p /var/lib/machine/{{proc,sys,dev,etc,usr/lib,run/systemd,run/udev}}
          cp -r exporters/node/fixtures/microk8s-clean/. /var/lib/machine
          cat >/var/lib/on-machine <<'END'\n{script}END
          chmod +x /var/lib/on-machine"
     ))?;
-    Ok(node)
+    Ok(())
+}
+
+/// Lets runc mount `/var/lib/machine` below `/host`, for manifests that no post-renderer changes.
+fn show_machine_to_pods(node: &Node) -> Result<()> {
+    node.shell(
+        r##"runc=$(command -v runc)
+           mv "$runc" "$runc.real"
+           cat >"$runc" <<'END'
+#!/bin/bash
+if [[ $* =~ \ create\ --bundle\ ([^ ]*) ]]; then
+  sed -i -E 's#"destination":"/host/[^"]*","type":"bind","source":"#&/var/lib/machine#g' "${BASH_REMATCH[1]}/config.json"
+fi
+exec "$0.real" "$@"
+END
+           chmod +x "$runc""##,
+    )
+    .map(drop)
+}
+
+/// Makes images of the programs of 0.3.0, with the names that its chart expects.
+fn add_images_of_the_last_release(node: &Node) -> Result<()> {
+    let programs = Path::new(&given("GJALLARHORN_RELEASES")?).join("e8e38c68/bin");
+    for name in ["gjallarhorn-exporter", "gjallarhorn-router"] {
+        node.add_image(
+            &format!("localhost/gjallarhorn/{name}:0.3.0"),
+            &programs.join(name),
+            None,
+        )?;
+    }
+    Ok(())
+}
+
+/// A field of the router's pod, by its JSON path.
+fn router_pod(node: &Node, field: &str) -> Result<String> {
+    // Callers repeat this. Without a pause, kubectl would take a whole core from the node.
+    node.shell(&format!(
+        "sleep 1; kubectl -n gjallarhorn get pod gjallarhorn-router-0 -o \"jsonpath={{.{field}}}\""
+    ))
 }
 
 /// Brings the pool of the host into a recorded state.
@@ -77,10 +123,15 @@ fn page() -> Result<String> {
     tree::read(&checkout().join("docs/kubernetes.md"))
 }
 
-/// The first commands of a section of the page, with the webhook of `phone`. Its Secret also gets
-/// the certificate of that server.
+/// The first commands of a section of that page.
 fn documented(heading: &str, phone: &Peer) -> Result<String> {
-    let commands = section(&page()?, heading)
+    commands(&page()?, heading, phone)
+}
+
+/// The first commands of a section of a page, with the webhook of `phone`. Its Secret also gets
+/// the certificate of that server.
+fn commands(page: &str, heading: &str, phone: &Peer) -> Result<String> {
+    let commands = section(page, heading)
         .with_context(|| format!("no commands in {heading}"))?
         .join("\n");
     let webhook = format!(
@@ -107,24 +158,6 @@ fn stack_values() -> Result<Value> {
     Ok(yaml_serde::from_str(&tree::read(&checkout().join(
         "deploy/cluster/parts/monitoring/microk8s-values.yaml",
     ))?)?)
-}
-
-/// Starts Alertmanager with the documented configuration.
-fn start_alertmanager(node: &Node) -> Result<()> {
-    let package = Package::unpack("prometheus-alertmanager")?;
-    let (program, pages) = (
-        package.file("bin/prometheus-alertmanager"),
-        package.file("share/prometheus"),
-    );
-    node.add_image("localhost/alertmanager:1", &program, Some(&pages))?;
-    write(
-        node,
-        "/var/lib/alertmanager.yaml",
-        &stack_values()?["alertmanager"]["config"].to_string(),
-    )?;
-    node.shell("kubectl -n monitoring create configmap alertmanager --from-file=/var/lib/alertmanager.yaml")?;
-    node.apply(include_str!("kubernetes/alertmanager.yaml"))
-        .map(drop)
 }
 
 /// Installs Sealed Secrets with its own chart, and encrypts the secrets of the page into `folder`.
@@ -156,7 +189,8 @@ fn serve_git(node: &Node) -> Result<Running> {
     Ok(server)
 }
 
-/// Makes the image `localhost/prometheus:1`, and a namespace for it.
+/// Makes the images of Prometheus and Alertmanager, their namespace, and the Secret with the
+/// documented configuration of Alertmanager.
 fn prepare_monitoring(node: &Node) -> Result<()> {
     // The Prometheus of Debian 12 cannot find pods.
     let package = Path::new(&provide("debian.sh", &["prometheus", "sid"])?).join("usr");
@@ -165,7 +199,22 @@ fn prepare_monitoring(node: &Node) -> Result<()> {
         &package.join("bin/prometheus"),
         Some(&package.join("share/prometheus")),
     )?;
-    node.shell("kubectl create namespace monitoring").map(drop)
+    let package = Package::unpack("prometheus-alertmanager")?;
+    node.add_image(
+        "localhost/alertmanager:1",
+        &package.file("bin/prometheus-alertmanager"),
+        Some(&package.file("share/prometheus")),
+    )?;
+    write(
+        node,
+        "/var/lib/alertmanager.yaml",
+        &stack_values()?["alertmanager"]["config"].to_string(),
+    )?;
+    node.shell(
+        "kubectl create namespace monitoring
+         kubectl -n monitoring create secret generic alertmanager-main --from-file=/var/lib/alertmanager.yaml",
+    )
+    .map(drop)
 }
 
 /// The data of a reply of Prometheus' API.

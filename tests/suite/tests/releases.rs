@@ -13,6 +13,7 @@ mod interface;
 mod journal;
 mod live;
 mod packages;
+mod publishing;
 mod state;
 mod storage;
 mod undo;

@@ -75,11 +75,10 @@ fn the_commands_work_as_written() -> Result<()> {
     let (node, commands) = (start_node()?, of_chart()?);
     set_pool(&node, "healthy")?;
     start_operator(&node)?;
-    start_alertmanager(&node)?;
     let phone = start_phone(&node)?;
     node.shell(&format!(
         "{MICROK8S}{} --set backup.enabled=true {FOR_TEST}",
-        documented("### The chart", &phone)?
+        documented("### Helm", &phone)?
     ))?;
     wait_for_targets(&node)?;
     let page = tree::read(&checkout().join("docs/kubernetes-commands.md"))?;

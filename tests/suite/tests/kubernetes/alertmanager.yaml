@@ -12,7 +12,7 @@ spec:
           args: [--config.file=/config/alertmanager.yaml, --storage.path=/data, --cluster.listen-address=]
           volumeMounts: [{name: config, mountPath: /config}, {name: data, mountPath: /data}]
       volumes:
-        - {name: config, configMap: {name: alertmanager}}
+        - {name: config, secret: {secretName: alertmanager-main}}
         - {name: data, emptyDir: {}}
 ---
 apiVersion: v1

@@ -1,10 +1,10 @@
-//! A real Argo CD installs the chart from the last commit of this repository, with the Application
-//! on the page.
+//! A real Argo CD installs the chart from a registry, with the file that `make push` writes.
 
-use super::operator::start_operator;
+use super::gitops::Cluster;
 use super::*;
 
 /// The program of Argo CD has neither its CRDs nor its settings. These CRDs accept any field.
+/// The Application `home` applies the user's repository.
 const PREPARE: &str = r#"
 for kind in Application AppProject; do
   kubectl apply -f - <<END
@@ -29,22 +29,40 @@ kind: AppProject
 metadata: {name: default}
 spec: {sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], clusterResourceWhitelist: [{group: '*', kind: '*'}]}
 END
-git clone --quiet --bare . /var/lib/git/gjallarhorn
-git -C /var/lib/git/gjallarhorn tag --force "v$version"
+kubectl -n argocd apply -f - <<END
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: home}
+spec:
+  project: default
+  source: {repoURL: "$git/home.git", path: apps}
+  destination: {server: https://kubernetes.default.svc, namespace: argocd}
+  syncPolicy: {automated: {prune: true}}
+END
+git clone --quiet /var/lib/git/home.git /var/lib/clone
 mkdir /var/lib/argocd
 "#;
 
-/// Starts Redis, the repository server and the application controller, beside the pods.
+/// The Application in the manual of 0.3.0, which takes the chart from this repository.
+const LAST_RELEASE: &str = r#"
+git clone --quiet --bare . /var/lib/git/gjallarhorn
+git -C /var/lib/git/gjallarhorn tag --force v0.3.0 e8e38c68
+git show e8e38c68:docs/kubernetes.md | sed -n '/^apiVersion: argoproj/,/syncPolicy/p' |
+  sed "s#https://git.example.org#$git#; s/helm: .*/helm:\n      valuesObject:\n        discordSecret: discord/" >$file
+"#;
+
+/// Starts Redis, the repository server and the application controller, beside the pods. They look
+/// at Git every 15 seconds instead of every three minutes.
 fn start_argo_cd(node: &Node) -> Result<[Running; 3]> {
-    node.shell(&format!("version={}{PREPARE}", env!("CARGO_PKG_VERSION")))?;
+    node.shell(&format!("git={GIT}{PREPARE}"))?;
     let part = |name: &str| {
-        let program = node
-            .program("argocd")
+        node.program("argocd")
             .env("ARGOCD_BINARY_NAME", name)
-            .env("TMPDIR", "/var/lib/argocd");
-        program
+            .env("TMPDIR", "/var/lib/argocd")
             .env("ARGOCD_FAKE_IN_CLUSTER", "true")
             .env("ARGOCD_GPG_ENABLED", "false")
+            .env("ARGOCD_RECONCILIATION_TIMEOUT", "15s")
+            .env("ARGOCD_RECONCILIATION_JITTER", "1s")
             .arg("--redis=localhost:6379")
     };
     Ok([
@@ -58,35 +76,27 @@ fn start_argo_cd(node: &Node) -> Result<[Running; 3]> {
 
 #[test]
 #[ignore = "needs root and a Kubernetes node"]
-fn the_application_becomes_synced_and_healthy() -> Result<()> {
-    let node = start_node()?;
-    start_operator(&node)?;
-    let (phone, _git) = (start_phone(&node)?, serve_git(&node)?);
-    let _argo_cd = start_argo_cd(&node)?;
-    seal_secrets(&node, &phone, "/var/lib/secrets")?;
-    node.shell("cd /var/lib/secrets && kubectl apply -f namespace.yaml -f discord.yaml")?;
-    node.apply(
-        &yaml_block(&page()?, "apiVersion: argoproj.io")?.replace("https://git.example.org", GIT),
-    )?;
-    let application = "-n argocd application/gjallarhorn";
-    let synced = node.shell(&format!(
-        "kubectl wait {application} --timeout=140s --for=jsonpath={{.status.sync.status}}=Synced
-         kubectl wait {application} --timeout=140s --for=jsonpath={{.status.health.status}}=Healthy"
-    ));
-    synced.with_context(|| {
-        node.shell(&format!("kubectl get {application} -o yaml"))
-            .unwrap_or_default()
-    })?;
+fn commits_install_upgrade_and_repair() -> Result<()> {
+    let cluster = Cluster::start("### Argo CD")?;
+    let _argo_cd = start_argo_cd(&cluster.node)?;
+    let node = cluster.play_installation()?;
     // Other tests rely on the stored page.
-    let metrics = node.shell("curl --silent localhost:8082/metrics | grep ^argocd_app_info")?;
-    let metrics = metrics
-        .replace("gjallarhorn", "nextcloud")
-        .replace(GIT, "https://git.example.org");
-    assert_eq!(
-        metrics,
-        tree::read(&checkout().join("tests/suite/pages/argo-cd.prom"))?
-    );
-    wait_for_targets(&node)?;
-    // The rules are behind a symbolic link.
-    wait_for_alert(&node, "Watchdog")
+    let stored = tree::read(&checkout().join("tests/suite/pages/argo-cd.prom"))?;
+    let mut metrics = String::new();
+    let is_stored = until("an Application that is synced and healthy", PODS, || {
+        let scrape = "sleep 1; curl --silent localhost:8082/metrics | grep '^argocd_app_info.*name=.gjallarhorn'";
+        metrics = node.shell(scrape).ok()?;
+        let renamed = metrics.replace("gjallarhorn", "nextcloud");
+        (renamed.replace("oci://10.90.0.1:32000", "https://git.example.org") == stored)
+            .then_some(())
+    });
+    is_stored.context(metrics)
+}
+
+#[test]
+#[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
+fn commits_upgrade_and_repair_the_last_release() -> Result<()> {
+    let cluster = Cluster::start("### Argo CD")?;
+    let _argo_cd = start_argo_cd(&cluster.node)?;
+    cluster.play_upgrade(&format!("git={GIT}{LAST_RELEASE}"), false)
 }

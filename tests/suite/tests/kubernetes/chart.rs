@@ -22,7 +22,7 @@ fn the_chart_rings_the_phone() -> Result<()> {
     node.shell(&format!(
         "{BEFORE}{} --set monitoring.enabled=false,router.config.timing.quiet_hours=off \
          --set image.registry=localhost/gjallarhorn,image.tag={} {FOR_TEST}",
-        documented("### The chart", &phone)?,
+        documented("### Helm", &phone)?,
         env!("CARGO_PKG_VERSION")
     ))?;
     start_prometheus(&node)?;
@@ -41,7 +41,7 @@ fn the_chart_rings_the_phone() -> Result<()> {
 /// Starts Prometheus with the scrape job of the page, and Alertmanager.
 fn start_prometheus(node: &Node) -> Result<()> {
     prepare_monitoring(node)?;
-    start_alertmanager(node)?;
+    node.apply(include_str!("alertmanager.yaml"))?;
     let config = format!(
         "global: {{scrape_interval: 5s, evaluation_interval: 5s}}\nrule_files: [/rules/*.yaml]\n\
          alerting: {{alertmanagers: [{{static_configs: [{{targets: ['alertmanager:9093']}}]}}]}}\n{}",

@@ -1,4 +1,4 @@
-# The Prometheus operator, with a Prometheus that selects objects as kube-prometheus-stack does.
+# The Prometheus operator, with an Alertmanager and a Prometheus that selects objects as kube-prometheus-stack does.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: operator}
@@ -27,7 +27,7 @@ spec:
   version: v3.5.0
   serviceAccountName: default
   securityContext: {runAsUser: 65534, runAsNonRoot: true, fsGroup: 65534}
-  alerting: {alertmanagers: [{name: alertmanager, port: web}]}
+  alerting: {alertmanagers: [{name: alertmanager-operated, port: web}]}
   evaluationInterval: 5s
   ruleSelector: &selector {matchLabels: {release: kube-prometheus-stack}}
   ruleNamespaceSelector: {}
@@ -40,3 +40,11 @@ apiVersion: v1
 kind: Service
 metadata: {name: prometheus, namespace: monitoring}
 spec: {selector: {operator.prometheus.io/name: main}, ports: [{port: 9090}]}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: Alertmanager
+metadata: {name: main, namespace: monitoring}
+spec:
+  image: localhost/alertmanager:1
+  version: v0.25.0
+  securityContext: {runAsUser: 65534, runAsNonRoot: true, fsGroup: 65534}

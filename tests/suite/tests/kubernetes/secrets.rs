@@ -6,7 +6,8 @@ use super::operator::start_operator;
 use super::*;
 
 const INSTALL: &str = "
-kubectl apply -f /var/lib/secrets/namespace.yaml -f /var/lib/secrets
+kubectl create namespace gjallarhorn
+kubectl apply -f /var/lib/secrets
 helm install gjallarhorn deploy/helm/gjallarhorn -n gjallarhorn -f /var/lib/secrets.yaml -f /var/lib/wall.yaml";
 
 /// Waits until `curl` with these arguments gets this status.
