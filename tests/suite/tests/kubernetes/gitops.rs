@@ -156,7 +156,9 @@ impl Cluster {
         self.change_a_threshold()?;
         self.survive_bad_commits(&lost)?;
 
-        self.registry.terminate(PODS)?;
+        // The node has process ids of its own.
+        self.node.shell("kill -KILL $(pidof docker-registry)")?;
+        self.registry.ended(PODS)?;
         self.node
             .shell("kubectl -n gjallarhorn delete pods --all")?;
         self.wait_for_router(version)?;
