@@ -15,10 +15,9 @@ address=${address%/}
   fail "REGISTRY must be a host with an optional port and path, such as ghcr.io/NAME or http://192.168.1.11:32000" 64
 host=${address%%/*}
 
-# The addon of MicroK8s has the port 32000 and no TLS. Docker assumes none on loopback either.
+# The addon of MicroK8s has the port 32000 and no TLS. Helm uses none on loopback.
 is_plain=false
 case ${REGISTRY,,} in
-  https://*) ;;
   http://*) is_plain=true ;;
   *) if [[ $host =~ :32000$|^(localhost|127\.0\.0\.1)(:|$) ]]; then is_plain=true; fi ;;
 esac

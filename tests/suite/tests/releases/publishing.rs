@@ -35,33 +35,35 @@ print("ready", flush=True)
 server.serve_forever()
 "#;
 
-fn shell(line: &str, folder: &Path) -> Program {
-    Program::new("bash", "bash")
-        .args(["-euo", "pipefail", "-c", line])
-        .within(folder)
+/// A line of shell in the network of the hosts, where [`NETWORK`]`.1` plays GitHub.
+fn shell(switch: &Namespaces, line: &str, folder: &Path) -> Program {
+    let in_folder = switch.program("bash", "env").arg("--chdir").arg(folder);
+    in_folder.args(["bash", "-euo", "pipefail", "-c", line])
 }
 
-fn start_registry(folder: &Path, port: u16) -> Result<Running> {
-    let certificate = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=registry \
-                       -addext subjectAltName=DNS:localhost -keyout key.pem -out certificate.pem";
-    shell(certificate, folder).run(DEFAULT_TIMEOUT)?;
+/// It is not on loopback, because Helm uses no TLS there.
+fn start_registry(switch: &Namespaces, folder: &Path) -> Result<Running> {
     write(&folder.join("users"), USERS)?;
     let config = format!(
-        "{{version: 0.1, storage: {{filesystem: {{rootdirectory: stored}}}}, auth: {{htpasswd: {{realm: test, path: users}}}},
-          http: {{addr: '127.0.0.1:{port}', tls: {{certificate: certificate.pem, key: key.pem}}}}}}"
+        "{{version: 0.1, storage: {{filesystem: {{rootdirectory: stored}}}},
+          auth: {{htpasswd: {{realm: test, path: users}}}},
+          http: {{addr: '{NETWORK}.1:443', tls: {{certificate: certificate.pem, key: key.pem}}}}}}"
     );
     write(&folder.join("registry.yaml"), &config)?;
-    let program = Package::unpack("docker-registry")?.file("bin/docker-registry");
-    let mut registry = Program::new("registry", program)
-        .args(["serve", "registry.yaml"])
-        .within(folder)
-        .start()?;
+    let serve =
+        format!(
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=registry \
+           -addext subjectAltName=IP:{NETWORK}.1 -keyout key.pem -out certificate.pem
+         exec '{}' serve registry.yaml",
+        Package::unpack("docker-registry")?.file("bin/docker-registry").display()
+    );
+    let mut registry = shell(switch, &serve, folder).start()?;
     registry.wait_for_line("listening on", DEFAULT_TIMEOUT)?;
     Ok(registry)
 }
 
 /// Makes a key with the commands of `CONTRIBUTING.md`.
-fn signing_key(folder: &Path) -> Result<String> {
+fn signing_key(switch: &Namespaces, folder: &Path) -> Result<String> {
     let page = tree::read(&checkout().join("CONTRIBUTING.md"))?;
     let commands = section(&page, "## Releases")
         .context("no commands")?
@@ -70,14 +72,15 @@ fn signing_key(folder: &Path) -> Result<String> {
         "| gh secret set APT_SIGNING_KEY",
         ">key.asc; gpgconf --kill gpg-agent",
     );
-    shell(&commands, folder)
+    shell(switch, &commands, folder)
         .env("GNUPGHOME", folder)
         .run(DEFAULT_TIMEOUT)?;
     tree::read(&folder.join("key.asc"))
 }
 
 /// The chart in the registry names images that are there for both architectures.
-fn check_registry(folder: &Path, registry: &str) -> Result<()> {
+fn check_registry(switch: &Namespaces, folder: &Path) -> Result<()> {
+    let registry = format!("{NETWORK}.1");
     let helm = provide("conda.sh", &["which", "helm"])?;
     let script = format!(
         r#"skopeo login --username owner --password secret {registry} >/dev/null
@@ -86,7 +89,7 @@ fn check_registry(folder: &Path, registry: &str) -> Result<()> {
                echo "$image" $(skopeo inspect --raw "docker://$image" | grep -o '"architecture":"[^"]*' | cut -d'"' -f4)
              done"#
     );
-    let found = shell(&script, folder)
+    let found = shell(switch, &script, folder)
         .env("SSL_CERT_FILE", folder.join("certificate.pem"))
         .env("REGISTRY_AUTH_FILE", folder.join("login.json"))
         .env("HELM_REGISTRY_CONFIG", folder.join("login.json"))
@@ -137,7 +140,7 @@ fn upgrade_hosts(switch: &Namespaces, files: &Path) -> Result<()> {
     ];
     hosts.iter().try_for_each(|host| upgrade(host, &old))?;
 
-    shell("sed -i s/Gjallarhorn/Somebody/ InRelease", files).run(DEFAULT_TIMEOUT)?;
+    shell(switch, "sed -i s/Gjallarhorn/Somebody/ InRelease", files).run(DEFAULT_TIMEOUT)?;
     for host in &hosts {
         let said = host.shell("rm /var/lib/apt/lists/*InRelease; ! apt-get update")?;
         ensure!(said.contains("is not signed"), "{said}");
@@ -150,21 +153,25 @@ fn upgrade_hosts(switch: &Namespaces, files: &Path) -> Result<()> {
 fn a_tag_pushes_all_and_hosts_upgrade_from_its_apt_source() -> Result<()> {
     let temporary = temporary()?;
     let folder = temporary.path();
-    let port = free_port()?;
-    let _registry = start_registry(folder, port)?;
-    let key = signing_key(folder)?;
+    let home = format!("http://{NETWORK}.1/Owner/gjallarhorn");
+    // That network leads nowhere, so all downloads come first.
+    provide("conda.sh", &["which", "helm"])?;
+    let build = Program::new("make", "make")
+        .arg("package")
+        .within(&checkout());
+    build.env("GJALLARHORN_HOME", &home).run(BUILD)?;
+    let switch = debian::switch()?;
+    let _registry = start_registry(&switch, folder)?;
+    let key = signing_key(&switch, folder)?;
     let release = |tag: &str, password: &str| {
-        shell("make release", &checkout())
+        shell(&switch, "make release", &checkout())
             .env("TAG", tag)
-            .env("REGISTRY", format!("https://localhost:{port}/Owner"))
+            .env("REGISTRY", format!("{NETWORK}.1/Owner"))
             .env("REGISTRY_USER", "owner")
             .env("REGISTRY_PASSWORD", password)
             .env("SSL_CERT_FILE", folder.join("certificate.pem"))
             .env("APT_SIGNING_KEY", &key)
-            .env(
-                "GJALLARHORN_HOME",
-                format!("http://{NETWORK}.1/Owner/gjallarhorn"),
-            )
+            .env("GJALLARHORN_HOME", &home)
             .run(BUILD)
     };
     let files = checkout().join("dist/release");
@@ -182,9 +189,9 @@ fn a_tag_pushes_all_and_hosts_upgrade_from_its_apt_source() -> Result<()> {
     }
     let said = release(&tag, "secret")?;
     ensure!(!said.contains("PRIVATE KEY"), "{said}");
-    check_registry(folder, &format!("localhost:{port}"))?;
+    check_registry(&switch, folder)?;
 
-    let checked = shell("sha256sum --check SHA256SUMS", &files).run(DEFAULT_TIMEOUT)?;
+    let checked = shell(&switch, "sha256sum --check SHA256SUMS", &files).run(DEFAULT_TIMEOUT)?;
     assert_eq!(
         checked.lines().count() + 1,
         tree::files(&files, "")?.len(),
@@ -198,5 +205,5 @@ fn a_tag_pushes_all_and_hosts_upgrade_from_its_apt_source() -> Result<()> {
     ensure!(notes.len() > 100 && !notes.contains("\n## "), "{notes}");
 
     copy(&files, &folder.join("attached"))?;
-    upgrade_hosts(&debian::switch()?, &folder.join("attached"))
+    upgrade_hosts(&switch, &folder.join("attached"))
 }
