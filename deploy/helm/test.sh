@@ -71,6 +71,7 @@ for values in "$chart"/ci/*.yaml; do
   check "$values"
 done
 refused 'privilegd is not allowed' --set exporter.privilegd=true
+refused 'monitoring.namespace' --set 'monitoring.namespace=My Stack'
 refused 'needs router.tokenSecret' --set router.nodePort=30193
 
 render --set 'monitoring.rules.disabled={PiThrottled}' --set monitoring.dashboards.enabled=false

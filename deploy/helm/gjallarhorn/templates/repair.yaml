@@ -3,7 +3,10 @@ A StatefulSet does not replace a pod that is not ready, even after its template 
 cannot be changed in an existing installation. So this pod deletes a router's pod that is neither ready nor up to date.
 */}}
 {{- if and .Values.router.enabled (not (include "gjallarhorn.hasOldImage" .)) }}
-{{- $scope := dict "root" . "component" "repair" "program" "gjallarhorn-router" "values" (pick .Values.router "nodeSelector" "tolerations") }}
+{{- /* It runs where the router does, also on a node with a full disk. */}}
+{{- $full := dict "key" "node.kubernetes.io/disk-pressure" "operator" "Exists" "effect" "NoSchedule" }}
+{{- $values := dict "nodeSelector" .Values.router.nodeSelector "tolerations" (append (default list .Values.router.tolerations) $full) }}
+{{- $scope := dict "root" . "component" "repair" "program" "gjallarhorn-router" "values" $values }}
 {{- $name := include "gjallarhorn.name" $scope }}
 {{- $routers := list (include "gjallarhorn.name" (dict "root" . "component" "router")) }}
 {{- if (.Values.router.standby).enabled }}{{ $routers = append $routers (printf "%s-standby" (first $routers)) }}{{ end }}
@@ -56,6 +59,7 @@ spec:
       {{- end }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
+      priorityClassName: system-cluster-critical
       serviceAccountName: {{ $name }}
       automountServiceAccountToken: true
       securityContext: {runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, seccompProfile: {type: RuntimeDefault}}

@@ -189,6 +189,11 @@ spec:
         app.kubernetes.io/component: repair
     spec:
       enableServiceLinks: false
+      tolerations:
+        - effect: NoSchedule
+          key: node.kubernetes.io/disk-pressure
+          operator: Exists
+      priorityClassName: system-cluster-critical
       serviceAccountName: gjallarhorn-repair
       automountServiceAccountToken: true
       securityContext: {runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, seccompProfile: {type: RuntimeDefault}}

@@ -62,6 +62,8 @@ fn the_operator_configures_prometheus_from_the_chart() -> Result<()> {
     let refused: Vec<&str> = log
         .lines()
         .filter(|line| line.contains("skipping") || line.contains("level=error"))
+        // The operator says this until it has made the pods of its own servers.
+        .filter(|line| !line.contains("the statefulset couldn't be found"))
         .collect();
     ensure!(
         objects.lines().count() >= 5 && refused.is_empty(),
