@@ -870,6 +870,13 @@ alerts:
         or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <= max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"} < 6*86400))and on(job,instance,device)(gjallarhorn:held{alertname="HostLinkSlow"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostLinkSlow"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostLinkSlow"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))^0,"alert_id","/","job","instance","device")
         or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))
         or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)
+  HostMemoryLimitReached:
+    set: house
+    file: hosts
+    host_label: instance
+    rules:
+    - severity: info
+      wait: 120
   HostMemoryLow:
     set: house
     file: hosts

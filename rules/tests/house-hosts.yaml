@@ -140,6 +140,8 @@ tests:
     interval: 1m
     input_series:
       - {series: 'node_vmstat_oom_kill{job="node",instance="pi-2"}', values: 5x9 7x50}
+      - {series: 'node_memory_MemAvailable_bytes{job="node",instance="pi-2"}', values: 50x8 3 60x50}
+      - {series: 'node_memory_MemTotal_bytes{job="node",instance="pi-2"}', values: 100x60}
       # An old one, and a reboot that sets the counter back.
       - {series: 'node_vmstat_oom_kill{job="node",instance="odin"}', values: 3x60}
       - {series: 'node_vmstat_oom_kill{job="node",instance="loki"}', values: 3x10 0x50}
@@ -157,10 +159,61 @@ tests:
                 action: >-
                   See which program it was: `journalctl -k -g 'killed process'`. Then check whether it
                   runs again.
-                description: "A program needed more memory than the host had, or more than the limit of its container."
-                condition: 'floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0'
+                description: "The host had less than 10% of its memory left when the kernel killed a program."
+                condition: 'floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills < 10'
                 runbook_url: "/runbooks/HostOutOfMemory"
       - {alertname: HostOutOfMemory, eval_time: 30m, exp_alerts: []}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertname="HostMemoryLimitReached"}[40m])', eval_time: 40m, exp_samples: []}
+
+  - name: a container reaches its own limit
+    interval: 1m
+    input_series:
+      - {series: 'host_oom_kills_total{job="e",instance="pi-1"}', values: 0x9 1x50}
+      - {series: 'host_memory_usable_bytes{job="e",instance="pi-1"}', values: 57x60}
+      - {series: 'host_memory_size_bytes{job="e",instance="pi-1"}', values: 100x60}
+    alert_rule_test:
+      - {alertname: HostOutOfMemory, eval_time: 13m, exp_alerts: []}
+      - {alertname: HostMemoryLimitReached, eval_time: 8m, exp_alerts: []}
+      - alertname: HostMemoryLimitReached
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {instance: pi-1, job: e, severity: info}
+            exp_annotations:
+              evidence: "fault 780 780 HostMemoryLimitReached/info/e/pi-1\ninterval 60"
+              summary: "pi-1: the kernel killed 1 program, probably at the memory limit of a container"
+              over: "pi-1: memory limit alert cleared"
+              action: >-
+                See which program it was: `journalctl -k -g 'killed process'`. If the line says `Memory cgroup`, raise the limit of its
+                container or service.
+              description: >-
+                The host had enough memory when it was measured. A container or service reached its own limit, or a program took all
+                memory between two measurements.
+              condition: 'floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills < 10'
+              runbook_url: "/runbooks/HostMemoryLimitReached"
+      - {alertname: HostMemoryLimitReached, eval_time: 30m, exp_alerts: []}
+
+  - name: only the memory at the time of a kill counts
+    interval: 1m
+    input_series:
+      # Low some minutes before the kill, and some minutes after it.
+      - {series: 'host_oom_kills_total{job="e",instance="before"}', values: 0x9 1x50}
+      - {series: 'host_memory_usable_bytes{job="e",instance="before"}', values: 3x4 57x55}
+      - {series: 'host_memory_size_bytes{job="e",instance="before"}', values: 100x60}
+      - {series: 'host_oom_kills_total{job="e",instance="after"}', values: 0x9 1x50}
+      - {series: 'host_memory_usable_bytes{job="e",instance="after"}', values: 57x13 3x46}
+      - {series: 'host_memory_size_bytes{job="e",instance="after"}', values: 100x60}
+      # So short of memory that it does not answer until the kill.
+      - {series: 'host_oom_kills_total{job="e",instance="stuck"}', values: 0x4 stale _x6 1x48}
+      - {series: 'host_memory_usable_bytes{job="e",instance="stuck"}', values: 50x3 3 stale _x6 60x48}
+      - {series: 'host_memory_size_bytes{job="e",instance="stuck"}', values: 100x60}
+    promql_expr_test:
+      - expr: group by (alertname, instance) (count_over_time(ALERTS{alertname=~"Host(OutOfMemory|MemoryLimitReached)"}[40m]))
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="HostMemoryLimitReached",instance="before"}', value: 1}
+          - {labels: '{alertname="HostMemoryLimitReached",instance="after"}', value: 1}
+          - {labels: '{alertname="HostOutOfMemory",instance="stuck"}', value: 1}
 
   - name: nobody sets the clock
     interval: 1m

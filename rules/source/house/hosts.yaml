@@ -16,6 +16,28 @@ groups:
             or 0 * max by (job, instance) (node_memory_MemAvailable_bytes)
           )
         ) / max by (job, instance) (node_memory_MemTotal_bytes))
+      # The kernel has one counter for a host without memory and for a container at its own limit.
+      kills: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m])))
+      kills_counted: |-
+        host_oom_kills_total
+        and on (job, instance) host_oom_kills_total offset 13m
+        or node_vmstat_oom_kill
+        and on (job, instance) node_vmstat_oom_kill offset 13m
+      # The least memory in the two minutes before each of those kills. A host that is short of memory may not answer for much longer, so
+      # its last answer counts too.
+      memory_at_kills: |-
+        min_over_time((
+          min by (job, instance) (
+            label_replace(min_over_time((${percent_of_memory})[2m:15s]), "when", "recent", "", "")
+            or last_over_time((${percent_of_memory})[15m:1m] offset 1m)
+          )
+          and on (job, instance) (
+            (node_vmstat_oom_kill > 0) != last_over_time(node_vmstat_oom_kill[15m] offset 1m)
+            or (host_oom_kills_total > 0) != last_over_time(host_oom_kills_total[15m] offset 1m)
+          )
+        )[15m:1m])
+      # More than in HostMemoryLow, because a scrape seldom sees the lowest value.
+      percent_at_kill: "10"
       # The host role and node_exporter have these with the same labels.
       size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
       free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
@@ -51,7 +73,7 @@ groups:
           or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
           "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
         )))
-    recorded: [house_machines]
+    recorded: [house_machines, memory_at_kills]
     rules:
       - alert: HostDiskFilling
         # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
@@ -174,15 +196,12 @@ groups:
           runbook_url: /runbooks/HostMemoryLow
 
       - alert: HostOutOfMemory
-        # Also counts containers that reach their own limit. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first.
         for: 2m
-        expr: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0
+        expr: ${kills} > 0 and on (job, instance) ${memory_at_kills} < ${percent_at_kill}
         identity: [job, instance]
         healthy: |-
-          host_oom_kills_total
-          and on (job, instance) host_oom_kills_total offset 13m
-          or node_vmstat_oom_kill
-          and on (job, instance) node_vmstat_oom_kill offset 13m
+          (${kills_counted})
+          and on (job, instance) (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
         labels:
           severity: warning
         annotations:
@@ -194,8 +213,30 @@ groups:
           action: >-
             See which program it was: `journalctl -k -g 'killed process'`. Then check whether it runs again.
           description: >-
-            A program needed more memory than the host had, or more than the limit of its container.
+            The host had less than ${percent_at_kill}% of its memory left when the kernel killed a program.
           runbook_url: /runbooks/HostOutOfMemory
+
+      - alert: HostMemoryLimitReached
+        # All other kills. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first. `memory_at_kills` may be a minute late.
+        for: 2m
+        expr: ${kills} > 0 unless on (job, instance) ${memory_at_kills} < ${percent_at_kill}
+        identity: [job, instance]
+        healthy: ${kills_counted}
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: the kernel killed {{ $value }}
+            {{ if eq $value 1.0 }}program{{ else }}programs{{ end }}, probably at the memory limit of a container
+          over: >-
+            {{ stripPort $labels.instance }}: memory limit alert cleared
+          action: >-
+            See which program it was: `journalctl -k -g 'killed process'`. If the line says `Memory cgroup`, raise the limit of its
+            container or service.
+          description: >-
+            The host had enough memory when it was measured. A container or service reached its own limit, or a program took all
+            memory between two measurements.
+          runbook_url: /runbooks/HostMemoryLimitReached
 
       - alert: EccUncorrected
         # The counter is lost at a reboot. `> 0` without a window would fire until then.
