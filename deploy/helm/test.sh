@@ -66,7 +66,8 @@ refused() { # REASON HELM ARGUMENTS...: Helm fails, and for this reason
   has "$1" "the chart refuses ${*:2}, but not with \"$1\": $out"
 }
 
-for values in "$chart"/ci/*.yaml; do
+outside=deploy/monitoring-host/chart-values.yaml
+for values in "$chart"/ci/*.yaml "$outside"; do
   say "== $values"
   check "$values"
 done
@@ -113,6 +114,18 @@ for values in router.enabled=true router.enabled=false; do
   render --set "backup.enabled=true,monitoring.enabled=false,$values"
   lacks '{name: state, emptyDir' "with $values, a new pod loses its state"
 done
+refused 'needs backup.nodeSelector' --set backup.enabled=true,backup.hostNetwork=true
+render --set backup.enabled=true --show-only templates/backup.yaml
+lacks hostNetwork "the pod for backups opens a port of its node by default"
+render --values "$outside" --show-only templates/backup.yaml
+has 'hostNetwork: true' "a monitoring host cannot reach the pod for backups"
+render --values "$outside"
+lacks 'kind: PodMonitor' "the cluster scrapes what the monitoring host scrapes"
+for alert in ExporterDown RouterDown HostDiskFull; do lacks "alert: $alert" "$alert fires in the cluster too"; done
+for alert in Watchdog AppDown; do has "alert: $alert" "the cluster beside a monitoring host lacks $alert"; done
+render --set monitoring.podMonitors=null --show-only templates/monitoring.yaml
+has 'kind: PodMonitor' "with the values of 0.3.0, nothing is scraped"
+
 render --set router.standby.enabled=true,monitoring.enabled=false
 has 'replace-stuck-pods, release-name-gjallarhorn-router, release-name-gjallarhorn-router-standby]' "nothing repairs both routers"
 render --set image.tag=0.3.0,backup.enabled=true,monitoring.enabled=false

@@ -68,6 +68,8 @@ backup:
   secrets: []
   # The class of the claim for what it remembers; by default the router's. Without both, that stays on its node: set `nodeSelector` then.
   storageClassName: ""
+  # Answer on port 19138 of the node, for a Prometheus outside the cluster. Needs a `nodeSelector` that selects one node.
+  hostNetwork: false
   nodeSelector: {}
   resources:
     requests: {cpu: 10m, memory: 24Mi}
@@ -126,6 +128,8 @@ monitoring:
   # Take that namespace, and the release in place of the default label, from the cluster's only Prometheus. Helm must be allowed to list
   # Prometheus and Alertmanager objects. `helm template` and Argo CD cannot do this.
   detect: true
+  # false: the cluster's Prometheus does not scrape the programs, because another one does: docs/monitoring-host-and-cluster.md in the sources
+  podMonitors: true
   interval: 15s
   rules:
     enabled: true

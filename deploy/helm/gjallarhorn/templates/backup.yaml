@@ -3,6 +3,9 @@
 {{- $scope := dict "root" $ "component" "backup" "program" "gjallarhorn-exporter" "values" . }}
 {{- $secrets := concat .secrets (compact (list $.Values.web.secret)) | uniq }}
 {{- $name := include "gjallarhorn.name" $scope }}
+{{- if and .hostNetwork (not .nodeSelector) }}
+{{- fail "backup.hostNetwork needs backup.nodeSelector, such as {kubernetes.io/hostname: pi-5}: Prometheus looks for the pod on one node" }}
+{{- end }}
 {{- /* A claim follows the pod, or keeps it on its node. Without the router, the cluster may have no storage class. */}}
 {{- $hasClaim := or $.Values.router.enabled .storageClassName }}
 {{- if $hasClaim }}
@@ -85,6 +88,10 @@ spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
       serviceAccountName: {{ $name }}
       automountServiceAccountToken: true
+      {{- if .hostNetwork }}
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65534

@@ -3,7 +3,8 @@
 {{- $stack := include "gjallarhorn.stack" . | fromYaml }}
 {{- /* `instance` is the first word on the phone, and the rules find the programs by `job`. */}}
 {{- range $component, $instance := dict "exporter" "node" "quorum" "node" "backup" "cluster" "router" "node" }}
-{{- if (index $.Values $component).enabled }}
+{{- /* `--reuse-values` of an older chart has no `podMonitors`. */}}
+{{- if and (index $.Values $component).enabled (ne (toString $monitoring.podMonitors) "false") }}
 {{- $scope := dict "root" $ "component" $component }}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -3,9 +3,9 @@
 {{- if .Values.monitoring.enabled }}
 {{- $namespaces = append $namespaces (include "gjallarhorn.stack" . | fromYaml).namespace | compact | uniq }}
 {{- end }}
-{{- /* Pods in the host's network, the exporter and quorum, are not subject to network policies. */}}
+{{- /* Pods in the host's network, such as the exporter and quorum, are not subject to network policies. */}}
 {{- range $component, $port := dict "router" 19193 "backup" 19138 }}
-{{- if (index $.Values $component).enabled }}
+{{- if and (index $.Values $component).enabled (not (index $.Values $component).hostNetwork) }}
 {{- $scope := dict "root" $ "component" $component }}
 ---
 apiVersion: networking.k8s.io/v1

@@ -1,0 +1,41 @@
+# Values of kube-prometheus-stack for a cluster that a monitoring host watches: docs/monitoring-host-and-cluster.md
+# Give them after deploy/cluster/parts/monitoring/microk8s-values.yaml.
+
+alertmanager:
+  alertmanagerSpec:
+    secrets: [gjallarhorn-token]
+  config:
+    receivers:
+      - name: gjallarhorn
+        webhook_configs:
+          # Change the address to that of your monitoring host. With `/cluster`, the router tells this Watchdog from that of the host.
+          - url: http://192.168.1.10:19193/v1/alertmanager/cluster
+            send_resolved: true
+            http_config: {authorization: {credentials_file: /etc/alertmanager/secrets/gjallarhorn-token/token}}
+
+defaultRules:
+  rules:
+    # The monitoring host reports the disks, memory and clocks of the nodes.
+    nodeExporterAlerting: false
+    # Gjallarhorn's house rules report the same.
+    kubernetesApps: false
+    kubernetesResources: false
+    kubernetesStorage: false
+  disabled:
+    # Gjallarhorn's Watchdog stops when its rules are missing. This one would go on, and hide that.
+    Watchdog: true
+    # The monitoring host reports a node or an API server that is down.
+    KubeAPIDown: true
+    KubeAPIInstanceUnreachable: true
+    KubeNodeNotReady: true
+    KubeNodeUnreachable: true
+    KubeletInstanceUnreachable: true
+    # Gjallarhorn's rules in the cluster report the same.
+    AlertmanagerClusterFailedToSendAlerts: true
+    AlertmanagerFailedReload: true
+    AlertmanagerFailedToSendAlerts: true
+    KubeNodePressure: true
+    KubeletDown: true
+    PrometheusBadConfig: true
+    PrometheusTSDBCompactionsFailing: true
+    TargetDown: true
