@@ -14,6 +14,8 @@ use gjallarhorn_engine::{Status, Webhook};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
+use crate::names::DEFAULT_SENDER;
+
 /// The most senders that are remembered as accepted, and as refused.
 const MAX_SENDERS: usize = 64;
 /// The most receivers of a sender, and Watchdog alerts of a receiver.
@@ -248,6 +250,16 @@ impl Report {
     #[must_use]
     pub fn sender(&self, name: &str) -> Option<&SenderReport> {
         self.senders.iter().find(|sender| sender.name == name)
+    }
+
+    /// The age of the last Watchdog alert. If the rules are expected from the default sender, only
+    /// its own counts: that of another Prometheus, such as a cluster's, proves nothing about them.
+    pub(crate) fn watchdog_age_seconds(&self, default_has_rules: bool) -> Option<u64> {
+        self.senders
+            .iter()
+            .filter(|sender| !default_has_rules || sender.name == DEFAULT_SENDER)
+            .filter_map(|sender| sender.watchdog_age_seconds)
+            .min()
     }
 
     /// The age of the last accepted webhook of any sender.

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Controls, status};
 use crate::api::prometheus::{Series, query};
+use crate::names::DEFAULT_SENDER;
 
 pub(crate) const PATH: &str = "/v1/status";
 /// The jobs are those of the rules.
@@ -71,12 +72,9 @@ pub(crate) async fn overview(controls: &Controls) -> Overview {
     let (hosts, shared) = (hosts(controls).await, &controls.shared);
     let (now, mut problems) = (shared.clock.now(), status::problems(shared));
     let hosts = hosts.map_err(|why| problems.push(why)).unwrap_or_default();
-    let watchdog_age_seconds = shared
-        .arrived()
-        .senders
-        .iter()
-        .filter_map(|sender| sender.watchdog_age_seconds)
-        .min();
+    let with_rules = shared.engine().policy().expect_rules.clone();
+    let default_has_rules = with_rules.iter().any(|name| name == DEFAULT_SENDER);
+    let watchdog_age_seconds = shared.arrived().watchdog_age_seconds(default_has_rules);
     let groups = shared.engine().firing_groups();
     let troubles = || {
         groups

@@ -20,17 +20,16 @@ pub(crate) async fn make(
     let alertmanagers =
         alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
     let (alertmanagers, known) = alertmanagers.answering().await?;
+    let watchdogs = known.alerts().filter(|alert| alert.is_watchdog());
+    let watchdogs: Vec<Labels> = watchdogs.map(|alert| alert.labels.clone()).collect();
     let mut known: BTreeSet<Identity> = known
         .alerts()
         .map(|alert| Identity::of(&alert.labels))
         .collect();
-    // While its exporter moves, an alert is pending, and Alertmanager does not have it. The
-    // operator's Prometheus labels its alerts.
-    let of_operator = alerts.iter().filter(|labels| {
-        labels
-            .get("prometheus")
-            .is_some_and(|name| name.contains('/'))
-    });
+    // While its exporter moves, an alert is pending, and Alertmanager does not have it.
+    let of_operator = alerts
+        .iter()
+        .filter(|labels| is_of_its_operator(labels, &watchdogs));
     known.extend(
         of_operator
             .filter_map(|labels| Some(Identity::of(labels)).filter(|own| own.labels != *labels)),
@@ -62,6 +61,18 @@ pub(crate) async fn make(
     Ok(())
 }
 
+/// Whether an alert comes from a Prometheus of the operator that sends to the Alertmanager with
+/// these Watchdog alerts. The operator's Prometheus labels its alerts. The Alertmanager of a
+/// monitoring host gets none of them, so a silence there would hold nothing back.
+fn is_of_its_operator(alert: &Labels, watchdogs: &[Labels]) -> bool {
+    let is_of_operator = |labels: &Labels| {
+        labels
+            .get("prometheus")
+            .is_some_and(|name| name.contains('/'))
+    };
+    is_of_operator(alert) && (watchdogs.is_empty() || watchdogs.iter().any(is_of_operator))
+}
+
 /// Ends our silences of these alerts.
 pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
     let alertmanagers =
@@ -85,4 +96,17 @@ pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]
         "A silence that somebody made in Alertmanager still holds. It may be about other alerts too, so end it there"
     );
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_alert_of_a_cluster_is_not_silenced_on_the_monitoring_host() {
+        let of_cluster = Labels::from([("prometheus".into(), "monitoring/stack".into())]);
+        let both = [Labels::new(), of_cluster.clone()];
+        assert!(is_of_its_operator(&of_cluster, &both) && is_of_its_operator(&of_cluster, &[]));
+        assert!(!is_of_its_operator(&of_cluster, &both[..1]));
+    }
 }

@@ -294,7 +294,8 @@ pub struct SetupOptions {
     /// does not resolve
     #[arg(value_name = "HOST", value_delimiter = ',')]
     pub hosts: Vec<String>,
-    /// Stop monitoring this host; may be repeated
+    /// Stop monitoring this host, or with HOST:19137 or HOST:19138 only that exporter; may be
+    /// repeated
     #[arg(long, value_name = "HOST", value_delimiter = ',')]
     pub remove: Vec<String>,
     /// Add the hosts although their exporters do not answer now, or only with TLS or a password

@@ -8,6 +8,7 @@ pub mod explain;
 pub mod history;
 pub mod local;
 pub mod maintenance;
+mod pods;
 mod prometheus_version;
 mod receiver;
 pub mod render;

@@ -1,5 +1,6 @@
 //! `status`: what the running router knows of the house.
 
+use std::collections::BTreeSet;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -10,7 +11,7 @@ use gjallarhorn_service::runtime;
 use super::cli::Options;
 use super::{WRONG, local, read, report, serve};
 use crate::pages::ago;
-use crate::pages::overview::{Overview, PATH, State};
+use crate::pages::overview::{Host, Overview, PATH, State};
 
 pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
     let Some(config) = read(&serve::source(options)) else {
@@ -53,17 +54,8 @@ fn text(overview: &Overview) -> String {
         .map(|host| host.name.chars().count())
         .max()
         .unwrap_or(0);
-    let hosts = overview.hosts.iter().map(|host| {
-        let (state, version) = (
-            if host.up { "up" } else { "no answer" },
-            host.version.as_deref().unwrap_or_default(),
-        );
-        format!(
-            "{:width$}  {state}  {version}  {}",
-            host.name,
-            host.roles.join(", ")
-        )
-    });
+    let hosts = overview.hosts.chunk_by(|one, next| one.name == next.name);
+    let hosts = hosts.map(|exporters| host(exporters, width));
     let chain = match overview.watchdog_age_seconds {
         Some(seconds) => {
             format!(
@@ -82,6 +74,29 @@ fn text(overview: &Overview) -> String {
         section("Open", open),
         section("Hosts", hosts)
     )
+}
+
+/// One line for all exporters of a host.
+fn host(exporters: &[Host], width: usize) -> String {
+    let name = exporters.first().map_or("", |first| &first.name);
+    if exporters.iter().all(|one| !one.up) {
+        return format!("{name:width$}  no answer");
+    }
+    let versions = listed(exporters.iter().filter_map(|one| one.version.as_ref()));
+    let roles = listed(exporters.iter().flat_map(|one| &one.roles));
+    let down = listed(exporters.iter().filter(|one| !one.up).map(|one| &one.job));
+    let line = format!("{name:width$}  up  {versions}  {roles}");
+    if down.is_empty() {
+        line
+    } else {
+        format!("{line}  (no answer: {down})")
+    }
+}
+
+/// Sorted, and each word once.
+fn listed<'a>(words: impl Iterator<Item = &'a String>) -> String {
+    let words: BTreeSet<&str> = words.map(String::as_str).collect();
+    Vec::from_iter(words).join(", ")
 }
 
 /// Nothing without lines. Labels must not control the terminal.

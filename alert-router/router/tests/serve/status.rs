@@ -86,3 +86,36 @@ fn without_hosts_the_state_is_unknown_and_says_why() {
         );
     }
 }
+
+#[test]
+fn a_host_is_one_line_and_the_watchdog_of_a_cluster_does_not_prove_its_path() {
+    let prometheus = scrapes::answering(|_| {
+        let series = |name: &str, job: &str, role: &str, value: &str| {
+            let job = format!("gjallarhorn-exporter{job}");
+            let labels = json!({"__name__": name, "job": job, "instance": "pi-5", "role": role});
+            json!({"metric": labels, "value": [1.0, value]})
+        };
+        vec![
+            series("up", "", "", "1"),
+            series("up", "-quorum", "", "1"),
+            series("up", "-backup", "", "0"),
+            series("gjallarhorn_role_active", "", "pi", "1"),
+            series("gjallarhorn_role_active", "-quorum", "quorum", "1"),
+        ]
+    });
+    let router = Router::with_token(&format!(
+        "prometheus: {prometheus}\nsenders: {{alertmanager: {{expect_rules: true}}}}\n"
+    ));
+    let path = "/v1/alertmanager/cluster";
+    let (code, ..) = router.ask_with("POST", path, TOKEN, &webhook("Watchdog"));
+    assert_eq!(code, 200);
+    let (_, text) = router.command(&["status"]);
+    for part in [
+        "Hosts\n  pi-5  up    pi, quorum  (no answer: gjallarhorn-exporter-backup)\n\n",
+        "was not proven",
+    ] {
+        assert!(text.contains(part), "{part} in\n{text}");
+    }
+    post(&router, "Watchdog");
+    assert!(status(&router)["watchdog_age_seconds"].is_u64());
+}

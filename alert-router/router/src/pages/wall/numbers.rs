@@ -47,7 +47,9 @@ pub(super) const QUERIES: [Query; 14] = [
     Query {
         kind: Kind::Host,
         fact: Fact::Down,
-        now: "max by (instance) (up{job=~\".*gjallarhorn.*\"} == bool 0)",
+        // A pod beside the exporter of a host counts half: the host still answers without it.
+        now: "max by (instance) ((up{job=~\"gjallarhorn-exporter-(quorum|backup)\"} == bool 0) / 2 \
+              and on (instance) up{job=\"gjallarhorn-exporter\"} or up{job=~\".*gjallarhorn.*\"} == bool 0)",
         known: Some("up{job=~\".*gjallarhorn-exporter.*\"}"),
     },
     Query {

@@ -596,3 +596,16 @@ fn a_host_shows_its_basics_and_is_not_green_without_its_disk() {
         assert_eq!(tile.state, state);
     }
 }
+
+#[test]
+fn a_host_whose_second_exporter_is_down_keeps_its_numbers_and_is_not_green() {
+    let mut responses = recorded(&[]);
+    responses[4][2].value.1 = "0.5".into();
+    let (tiles, _) = tiles(&responses);
+    assert_eq!(state(&tiles, "pi-2"), State::Unknown);
+    let page = render(view(Vec::new(), tiles));
+    assert!(
+        page.contains("one exporter does not answer") && page.contains("52"),
+        "{page}"
+    );
+}

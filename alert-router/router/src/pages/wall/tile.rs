@@ -148,7 +148,7 @@ impl Tile {
     /// Whether it is a host whose exporter does not answer.
     #[must_use]
     pub fn is_down(&self) -> bool {
-        self.facts.get(&Fact::Down).is_some_and(|down| *down > 0.0)
+        self.facts.get(&Fact::Down).is_some_and(|down| *down >= 1.0)
     }
 
     /// The host that it is, or is on; `None` for a cluster.

@@ -204,6 +204,7 @@ fn small_words(tile: &Tile, details: &Details) -> Vec<String> {
 fn fact(kind: Kind, fact: Fact, value: f64) -> Option<String> {
     let what = if kind == Kind::Pool { "disk" } else { "node" };
     Some(match fact {
+        Fact::Down if value > 0.0 => "one exporter does not answer".into(),
         Fact::Down => return None,
         Fact::Tolerated if value.is_nan() => "redundancy unknown".into(),
         Fact::Tolerated if value < 0.0 && kind == Kind::Pool => "data unavailable".into(),

@@ -140,6 +140,8 @@ fn gaps(overview: Overview) -> Vec<String> {
             .filter(|host| !host.up)
             .map(|host| format!("{}: {NO_DATA}", host.name)),
     );
+    // A host may have several exporters.
+    gaps.dedup();
     gaps
 }
 

@@ -12,12 +12,13 @@ use super::finding::{Finding, Kind, Tally, are_clean, shown};
 use super::missing::Sight;
 use super::proof;
 use super::server::{Server, address};
-use super::{missing, prometheus, rules, scrapes};
+use super::{missing, prometheus, rules, scrapes, unscraped};
 use crate::arrivals::{Report, SenderReport};
 use crate::config::Config;
+use crate::names::DEFAULT_SENDER;
 use crate::secrets::Credentials;
 use crate::verbs::cli::{CheckOptions, Options};
-use crate::verbs::{local, print};
+use crate::verbs::{local, print, serve, setup};
 
 /// Between two questions while waiting.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -98,7 +99,7 @@ impl Chain<'_> {
         tally.say(
             "prometheus",
             match prometheus {
-                Some(Ok(answers)) => judge_prometheus(&answers, &lacking),
+                Some(Ok(answers)) => judge_prometheus(&answers, &lacking, self.is_set_up()).await,
                 Some(Err(error)) => vec![error.into()],
                 None => vec![Finding::not_checked(
                     "its URL is unknown. Set `prometheus`, or use --prometheus",
@@ -121,10 +122,16 @@ impl Chain<'_> {
 
     /// What is wrong in the Prometheus at this URL.
     pub(super) async fn prometheus(self, url: &str) -> Vec<Finding> {
-        self.ask_prometheus(url).await.map_or_else(
-            |error| vec![error.into()],
-            |answers| judge_prometheus(&answers, &[]),
-        )
+        match self.ask_prometheus(url).await {
+            Ok(answers) => judge_prometheus(&answers, &[], self.is_set_up()).await,
+            Err(error) => vec![error.into()],
+        }
+    }
+
+    /// Whether `setup HOST...` has made this installation.
+    fn is_set_up(self) -> bool {
+        let file = serve::source(self.options).file();
+        file.is_some_and(|file| setup::is_set_up(&file))
     }
 
     async fn ask_prometheus(self, url: &str) -> Result<prometheus::Prometheus> {
@@ -181,11 +188,8 @@ impl Chain<'_> {
     /// What the router alone can tell. With an Alertmanager, its verdict says which refusals
     /// matter.
     fn judge_router(self, report: &Report, has_alertmanager: bool) -> Vec<Finding> {
-        let watchdog = report
-            .senders
-            .iter()
-            .filter_map(|sender| sender.watchdog_age_seconds)
-            .min();
+        let usual = self.config.senders.get(DEFAULT_SENDER);
+        let watchdog = report.watchdog_age_seconds(usual.is_some_and(|sender| sender.expect_rules));
         let mut findings = vec![Finding::good(match watchdog {
             Some(age) => format!("runs; the last Watchdog arrived {} ago", rounded(age)),
             None => format!(
@@ -211,7 +215,11 @@ impl Chain<'_> {
 }
 
 /// `lacking` are the URLs of the Alertmanagers that do not have our Watchdog.
-fn judge_prometheus(answers: &prometheus::Prometheus, lacking: &[&str]) -> Vec<Finding> {
+async fn judge_prometheus(
+    answers: &prometheus::Prometheus,
+    lacking: &[&str],
+    is_set_up: bool,
+) -> Vec<Finding> {
     if answers.has_reloaded == Some(false) {
         let what = "its last reload failed, so it still uses an older configuration. A key such as `rule_files` or `scrape_configs` \
                     may be in the file only once. Correct what this reports, and reload it:";
@@ -221,6 +229,7 @@ fn judge_prometheus(answers: &prometheus::Prometheus, lacking: &[&str]) -> Vec<F
         )];
     }
     let mut findings = scrapes::judge(answers);
+    findings.extend(unscraped::look(answers, is_set_up).await);
     findings.extend(rules::judge(&answers.groups));
     findings.extend(prometheus::sending(answers, lacking));
     if answers.has_reloaded.is_none() {

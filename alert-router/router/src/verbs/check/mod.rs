@@ -21,6 +21,7 @@ mod server;
 mod service_user;
 mod services;
 mod shipped;
+mod unscraped;
 
 #[cfg(test)]
 mod tests;

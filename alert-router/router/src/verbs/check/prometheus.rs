@@ -14,6 +14,8 @@ use crate::verbs::prometheus_version::{BUILD_INFO, BuildInfo, FORMAT_QUERY, too_
 
 /// How long it may take to list targets and Alertmanagers after a reload.
 const DISCOVERY: Duration = Duration::from_secs(7);
+const UNSCRAPED_MEMBERS: &str =
+    "/api/v1/query?query=quorum_member_info%20unless%20on(cluster,node)%20quorum_own_member_info";
 
 /// What Prometheus says about itself.
 #[derive(Clone, Debug, Default)]
@@ -26,6 +28,8 @@ pub(super) struct Prometheus {
     pub(super) hosts: Vec<Series>,
     /// The same of the node_exporters.
     pub(super) nodes: Vec<Series>,
+    /// The members of a cluster of which no scraped exporter says that it runs on them.
+    pub(super) unscraped_members: Vec<Series>,
     /// Its rules.
     pub(super) groups: Vec<Group>,
     /// Whether its last reload worked; `None` if it does not say.
@@ -166,6 +170,7 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
         .get("/api/v1/query?query=node_conformity_info")
         .await?;
     let nodes: Answer<Found> = server.get("/api/v1/query?query=node_uname_info").await?;
+    let members: Answer<Found> = server.get(UNSCRAPED_MEMBERS).await?;
     let rules: Answer<Groups> = server.get("/api/v1/rules?exclude_alerts=true").await?;
     let alertmanagers: Answer<Alertmanagers> = server.get("/api/v1/alertmanagers").await?;
     let config: Option<Answer<Yaml>> = server.get("/api/v1/status/config").await.ok();
@@ -174,6 +179,7 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
         roles: roles.data.result,
         hosts: hosts.data.result,
         nodes: nodes.data.result,
+        unscraped_members: members.data.result,
         groups: rules.data.groups,
         has_reloaded,
         alerting: config

@@ -9,9 +9,10 @@ use super::prometheus::{Labels, Origin, Prometheus, Series, Target};
 use super::rules::LONGEST_INTERVAL;
 use super::server::{address, seconds};
 use crate::names::{is_ip, short, without_port};
+use crate::verbs::pods::{BACKUP, Pod};
 
 /// The rules need these in the names of the jobs.
-const JOB: &str = "gjallarhorn-exporter";
+pub(super) const JOB: &str = "gjallarhorn-exporter";
 const ROUTER_JOB: &str = "gjallarhorn-router";
 
 /// Prometheus only knows the result of its last scrape, which may have met a restart.
@@ -107,15 +108,37 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
             format!("scrape_configs:\n{}", scrape_job(JOB, 19134)),
         ));
     }
-    for target in ours.iter().filter(|target| target.health == "down") {
-        let (instance, error) = (
-            shown(&target.labels.origin.instance),
-            shown(&target.last_error),
-        );
-        let what = format!(
-            "the exporter of {instance} does not answer: {error}. {JUST_STARTED} Otherwise see whether it runs, on its host:"
-        );
-        findings.push(Finding::new(what, "systemctl status gjallarhorn-exporter"));
+    findings.extend(down(&ours));
+    findings
+}
+
+/// The exporters that do not answer.
+fn down(ours: &[&Target]) -> Vec<Finding> {
+    let down = || ours.iter().filter(|target| target.health == "down");
+    let mut findings = Vec::new();
+    for target in down() {
+        let origin = &target.labels.origin;
+        let instance = shown(&origin.instance);
+        let error = shown(&target.last_error);
+        let Some(Pod { role, .. }) = Pod::of_job(&origin.job) else {
+            let what = format!(
+                "the exporter of {instance} does not answer: {error}. {JUST_STARTED} Otherwise see whether it runs, on its host:"
+            );
+            findings.push(Finding::new(what, "systemctl status gjallarhorn-exporter"));
+            continue;
+        };
+        // A host that is off is one mistake.
+        let is_host_down = down()
+            .map(|other| &other.labels.origin)
+            .any(|other| other.instance == origin.instance && Pod::of_job(&other.job).is_none());
+        if !is_host_down {
+            let what = format!(
+                "the {role} exporter of {instance} does not answer: {error}. {JUST_STARTED} Otherwise see whether it runs. With the chart:"
+            );
+            let command =
+                format!("kubectl get pods -A -o wide -l app.kubernetes.io/component={role}");
+            findings.push(Finding::new(what, command));
+        }
     }
     findings
 }
@@ -149,13 +172,13 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
         metric: Labels { origin, role, .. },
     } in &prometheus.roles
     {
-        for place in [
-            Some(without_port(&origin.instance)),
-            urls.get(origin).copied(),
-        ]
-        .into_iter()
-        .flatten()
-        {
+        // The pod for backups watches other targets than the exporter of its node.
+        let host = if origin.job == BACKUP.job {
+            None
+        } else {
+            Some(without_port(&origin.instance))
+        };
+        for place in [host, urls.get(origin).copied()].into_iter().flatten() {
             let first = *seen.entry((role, place)).or_insert(origin);
             if first != origin {
                 pairs.insert((first, origin));
@@ -252,4 +275,43 @@ fn node_instances(prometheus: &Prometheus) -> Vec<Finding> {
         });
     }
     findings
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, json};
+
+    use super::*;
+    use crate::verbs::pods::QUORUM;
+
+    #[test]
+    fn the_exporters_of_one_host_are_told_apart() {
+        let mut prometheus = Prometheus::default();
+        for (job, instance, health) in [
+            (JOB, "pi-1", "down"),
+            (QUORUM.job, "pi-1", "down"),
+            (JOB, "pi-2", "up"),
+            (QUORUM.job, "pi-2", "down"),
+            (BACKUP.job, "pi-2", "up"),
+            (ROUTER_JOB, "pi-0", "up"),
+        ] {
+            let labels = json!({"job": job, "instance": instance, "role": "backup"});
+            let url = format!("http://{instance}/{job}");
+            let target = json!({"labels": labels, "scrapeUrl": url, "health": health});
+            prometheus.targets.push(from_value(target).unwrap());
+            if health == "up" && job != ROUTER_JOB {
+                let role = from_value(json!({"metric": labels})).unwrap();
+                prometheus.roles.push(role);
+            }
+        }
+        let findings = judge(&prometheus);
+        let starts = findings.iter().filter_map(|one| one.what.split(':').next());
+        assert_eq!(
+            Vec::from_iter(starts),
+            [
+                "the exporter of pi-1 does not answer",
+                "the quorum exporter of pi-2 does not answer"
+            ]
+        );
+    }
 }

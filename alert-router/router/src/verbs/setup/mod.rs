@@ -38,6 +38,7 @@ use crate::serve::reload::{DEFAULT_FILE, Source};
 use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
 use files::{File, HEADER, Reader};
+pub(super) use host::is_set_up;
 
 const LOGIN: &str = "
 Other machines can read the router's pages. To start a maintenance or close an alert there, a browser needs a code, once:
@@ -73,10 +74,10 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
             );
             return WRONG.into();
         }
-        (true, false) if host::is_set_up(&path) => host::undo(&path, &old, flags),
+        (true, false) if is_set_up(&path) => host::undo(&path, &old, flags),
         (true, false) => undo(&path, &old, flags),
         (false, true) => host::set_up(&path, &old, options, flags),
-        (false, false) if host::is_set_up(&path) => mend(&path, &old, options, flags),
+        (false, false) if is_set_up(&path) => mend(&path, &old, options, flags),
         (false, false) => set_up(&path, &old, options, flags),
     };
     match done {
@@ -141,7 +142,7 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
             print(LOGIN);
         }
     }
-    if !host::is_set_up(path) && !partner::is_witness(&new) {
+    if !is_set_up(path) && !partner::is_witness(&new) {
         print(&alertmanager::instructions(&new));
     }
     Ok(())

@@ -8,6 +8,7 @@ use super::network;
 use crate::config::Access;
 use crate::names::{is_host, is_ip, is_this_machine, short};
 use crate::terminal::print;
+use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
 use crate::verbs::system::hostname;
 
 const PORT: u16 = 19134;
@@ -30,8 +31,22 @@ pub(super) struct Host {
     pub(super) address: String,
     /// The same of its node_exporter, if it has one.
     pub(super) node_exporter: Option<String>,
+    /// The chart's pods that have answered on it.
+    pub(super) pods: Vec<Pod>,
     /// Whether its exporter has answered.
     pub(super) answers: bool,
+}
+
+impl Host {
+    /// `HOST:PORT` of each of its exporters that has answered.
+    pub(super) fn answering(&self) -> Vec<String> {
+        let pods = self.pods.iter();
+        let mut addresses: Vec<String> = pods.map(|pod| pod.beside(&self.address)).collect();
+        if self.answers {
+            addresses.push(self.address.clone());
+        }
+        addresses
+    }
 }
 
 /// A host as it was typed.
@@ -168,6 +183,28 @@ pub(super) fn node_exporter(address: &str) -> Option<String> {
     page.contains("node_exporter_build_info").then_some(address)
 }
 
+/// Whether a pod answers beside the exporter of a host. If so, a line says that.
+pub(super) fn has_pod(name: &str, address: &str, pod: Pod) -> bool {
+    let runs_role = |address: &str| {
+        let url = format!("http://{address}");
+        network::get(&url, "/metrics", &Access::default(), DEADLINE_SECONDS)
+            .is_ok_and(|page| pod.is_on(&page))
+    };
+    let own = pod.beside(address);
+    if own == address || !runs_role(&own) {
+        return false;
+    }
+    // Both would report the same member, so each alert about it would come twice.
+    if pod == QUORUM && runs_role(address) {
+        return false;
+    }
+    print(&format!(
+        "{name}: the {} exporter answers at {own}\n",
+        pod.role
+    ));
+    true
+}
+
 fn host(typed: &Typed, page: Option<&str>) -> Result<Host> {
     let name = typed
         .name(page.and_then(|page| labels(page, "node_conformity_info", "hostname").next()))?;
@@ -185,10 +222,19 @@ fn host(typed: &Typed, page: Option<&str>) -> Result<Host> {
             roles.replace(char::is_control, "")
         ));
     }
+    let mut pods = Vec::new();
+    // A host that is switched off would only make this wait.
+    if page.is_some() {
+        pods.extend(
+            PODS.into_iter()
+                .filter(|pod| has_pod(&name, &address, *pod)),
+        );
+    }
     Ok(Host {
         name,
         address,
         node_exporter,
+        pods,
         answers: page.is_some(),
     })
 }

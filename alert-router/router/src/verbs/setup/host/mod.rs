@@ -52,6 +52,7 @@ use daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
 use hosts::Host;
 use packages::Missing;
 use run::Run;
+use targets::Targets;
 
 const QUESTION: &str = "Make these changes, and reload the services?";
 
@@ -62,7 +63,7 @@ fn record_file(config_file: &Path) -> PathBuf {
 }
 
 /// Whether there is such a setup for the router with this file.
-pub(super) fn is_set_up(config_file: &Path) -> bool {
+pub(in crate::verbs) fn is_set_up(config_file: &Path) -> bool {
     record_file(config_file).exists()
 }
 
@@ -122,6 +123,9 @@ pub(super) fn set_up(
     };
     let (prometheus, alertmanager) = (&find(&PROMETHEUS)?, &find(&ALERTMANAGER)?);
     router::connect(&mut new, prometheus, alertmanager)?;
+    if flags.hosts.is_empty() {
+        hosts.extend(Targets::read(prometheus)?.with_new_pods(&flags.remove));
+    }
     let run = Run {
         config_file,
         old,

@@ -22,12 +22,14 @@ const FIRST_SCRAPE: u64 = 140;
 /// # Errors
 /// It cannot.
 pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
-    let hosts: Vec<&Host> = hosts.iter().filter(|host| host.answers).collect();
+    let hosts: Vec<&Host> = hosts
+        .iter()
+        .filter(|host| !host.answering().is_empty())
+        .collect();
     let mut targets = Vec::new();
-    let problem = |targets: &[Target], host: &Host| {
+    let problem_at = |targets: &[Target], address: &str| {
         let is_host = |target: &&Target| {
-            network::address(&target.scrape_url)
-                .is_some_and(|one| network::is_same(&one, &host.address))
+            network::address(&target.scrape_url).is_some_and(|one| network::is_same(&one, address))
         };
         match targets.iter().find(is_host) {
             Some(target) if target.health == "up" => None,
@@ -36,6 +38,12 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
             }
             _ => Some((false, format!("it has not tried. {}", prometheus.log()))),
         }
+    };
+    let problem = |targets: &[Target], host: &Host| {
+        let addresses = host.answering();
+        addresses
+            .iter()
+            .find_map(|address| problem_at(targets, address))
     };
     until(FIRST_SCRAPE, || {
         targets = prometheus

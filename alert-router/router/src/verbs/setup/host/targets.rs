@@ -15,6 +15,7 @@ use super::hosts::{self, Host};
 use super::{File, Kind, Reader, network};
 use crate::names::without_port;
 use crate::terminal::print;
+use crate::verbs::pods::{PODS, Pod};
 use crate::verbs::system::hostname;
 
 const HEADER: &str = "# Targets of Prometheus. `gjallarhorn-router setup` writes this file again, and keeps the labels that you add.\n";
@@ -36,6 +37,31 @@ struct Group {
 impl Group {
     fn label(&self, name: &str) -> &str {
         self.labels.get(name).map_or("", String::as_str)
+    }
+
+    fn is_pod(&self) -> bool {
+        Pod::of_job(self.label("job")).is_some()
+    }
+
+    fn is_called(&self, name: &str) -> bool {
+        self.label("instance").eq_ignore_ascii_case(name)
+    }
+
+    fn is_at(&self, address: &str) -> bool {
+        let mut targets = self.targets.iter();
+        targets.any(|target| network::is_same(target, address))
+    }
+
+    /// Whether a person means it by a name or an address.
+    fn is_meant(&self, text: &str) -> bool {
+        let is_address = |target: &String| target == text || without_port(target) == text;
+        self.is_called(text) || self.targets.iter().any(is_address)
+    }
+
+    /// Whether it is a pod that a person means by `HOST:PORT`. The host may be its name.
+    fn is_pod_meant(&self, text: &str) -> bool {
+        Pod::of_job(self.label("job"))
+            .is_some_and(|pod| pod.beside(text) == text && self.is_meant(without_port(text)))
     }
 }
 
@@ -65,9 +91,7 @@ impl List {
 
     /// Adds a target, or changes its address.
     fn set(&mut self, job: &str, instance: &str, address: &str) -> &mut Group {
-        let is_named = |group: &Group| {
-            group.label("job") == job && group.label("instance").eq_ignore_ascii_case(instance)
-        };
+        let is_named = |group: &Group| group.label("job") == job && group.is_called(instance);
         // The same server under another name.
         self.groups.retain(|group| {
             is_named(group)
@@ -197,7 +221,39 @@ impl Targets {
         self.exporters
             .groups
             .iter()
+            .filter(|group| !group.is_pod())
             .filter_map(|group| Some((group.label("instance"), group.targets.first()?.as_str())))
+    }
+
+    /// The hosts on which a pod answers that is not in the list yet. `removed` are about to leave.
+    pub(super) fn with_new_pods(&self, removed: &[String]) -> Vec<Host> {
+        let groups = &self.exporters.groups;
+        let mut found = Vec::new();
+        for group in groups.iter().filter(|one| one.label("job") == EXPORTERS) {
+            let name = group.label("instance");
+            // A person has written a group with several targets, which are not one host.
+            let [address] = &group.targets[..] else {
+                continue;
+            };
+            if removed.iter().any(|text| group.is_meant(name_in(text))) {
+                continue;
+            }
+            let is_new = |pod: &Pod| {
+                !groups.iter().any(|known| known.is_at(&pod.beside(address)))
+                    && hosts::has_pod(name, address, *pod)
+            };
+            let pods: Vec<Pod> = PODS.into_iter().filter(is_new).collect();
+            if !pods.is_empty() {
+                found.push(Host {
+                    name: name.to_owned(),
+                    address: address.clone(),
+                    node_exporter: None,
+                    pods,
+                    answers: false,
+                });
+            }
+        }
+        found
     }
 
     /// The job of somebody else that scrapes this address. Scraped twice, every alert would come
@@ -215,7 +271,13 @@ impl Targets {
                 "{}: your job `{job}` scrapes it already, so it is not added\n",
                 host.name
             )),
-            None => drop(self.exporters.set(EXPORTERS, &host.name, &host.address)),
+            None => drop(
+                self.exporters
+                    .set(self.job_of(host), &host.name, &host.address),
+            ),
+        }
+        for pod in PODS {
+            self.add_pod(host, pod);
         }
         if let Some(address) = host
             .node_exporter
@@ -226,19 +288,49 @@ impl Targets {
         }
     }
 
-    /// Removes a host by its name or its address.
+    /// The job for the address that a person has named. The port of a pod does not replace the
+    /// exporter that its host has already.
+    fn job_of(&self, host: &Host) -> &'static str {
+        let has_other = self.exporters.groups.iter().any(|group| {
+            !group.is_pod() && group.is_called(&host.name) && !group.is_at(&host.address)
+        });
+        let pod = PODS
+            .iter()
+            .find(|pod| pod.beside(&host.address) == host.address);
+        match pod {
+            Some(pod) if has_other => pod.job,
+            _ => EXPORTERS,
+        }
+    }
+
+    /// Adds a pod that has answered. One that is in the list stays although it is down, and follows
+    /// a new name or address of its host.
+    fn add_pod(&mut self, host: &Host, pod: Pod) {
+        let address = pod.beside(&host.address);
+        let groups = || self.exporters.groups.iter();
+        let is_listed = groups().any(|group| {
+            group.label("job") == pod.job && (group.is_called(&host.name) || group.is_at(&address))
+        });
+        // A person has added it as a host. With other labels, its open alerts would ring again.
+        let is_host = groups().any(|group| !group.is_pod() && group.is_at(&address));
+        if (is_listed || host.pods.contains(&pod)) && !is_host && self.scraper(&address).is_none() {
+            self.exporters.set(pod.job, &host.name, &address);
+        }
+    }
+
+    /// Removes a host by its name or its address, or one of its pods by `HOST:PORT`.
     pub(super) fn remove(&mut self, text: &str) -> Result<()> {
-        let text = text.split('=').next().unwrap_or_default();
-        let is_address = |target: &String| target == text || without_port(target) == text;
-        let is_meant = |group: &&Group| {
-            group.label("instance").eq_ignore_ascii_case(text)
-                || group.targets.iter().any(is_address)
-        };
+        let text = name_in(text);
+        let groups = &mut self.exporters.groups;
+        if let Some(at) = groups.iter().position(|group| group.is_pod_meant(text)) {
+            groups.remove(at);
+            return Ok(());
+        }
         let Some(name) = self
             .exporters
             .groups
             .iter()
-            .find(is_meant)
+            .find(|group| group.is_meant(text))
             .map(|group| group.label("instance").to_owned())
         else {
             bail!(
@@ -301,5 +393,110 @@ impl Targets {
                 self.others.set(job, &other.name, &address);
             }
         }
+    }
+}
+
+/// What a person has written before `=`, or else all of it.
+fn name_in(text: &str) -> &str {
+    text.split('=').next().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::verbs::pods::{BACKUP, QUORUM};
+
+    fn empty() -> Targets {
+        let list = || List {
+            job: EXPORTERS,
+            about: "",
+            path: PathBuf::new(),
+            groups: Vec::new(),
+        };
+        Targets {
+            exporters: list(),
+            router: list(),
+            others: list(),
+            alertmanagers: list(),
+            foreign: Vec::new(),
+        }
+    }
+
+    fn host(name: &str, address: &str, pods: &[Pod]) -> Host {
+        Host {
+            name: name.to_owned(),
+            address: address.to_owned(),
+            node_exporter: None,
+            pods: pods.to_vec(),
+            answers: true,
+        }
+    }
+
+    fn listed(targets: &Targets) -> Vec<String> {
+        let line = |group: &Group| {
+            let [job, instance] = ["job", "instance"].map(|name| group.label(name));
+            format!("{job} {instance} {}", group.targets.join(" "))
+        };
+        targets.exporters.groups.iter().map(line).collect()
+    }
+
+    #[test]
+    fn pods_that_are_down_stay_and_follow_their_host_until_they_are_removed() {
+        let mut targets = empty();
+        targets.add(&host("pi", "192.0.2.1:19134", &PODS));
+        targets.add(&host("pi", "192.0.2.5:19134", &[]));
+        targets.add(&host("pi-5", "192.0.2.5:19134", &[]));
+        let all = [
+            "gjallarhorn-exporter pi-5 192.0.2.5:19134",
+            "gjallarhorn-exporter-quorum pi-5 192.0.2.5:19137",
+            "gjallarhorn-exporter-backup pi-5 192.0.2.5:19138",
+        ];
+        assert_eq!(listed(&targets), all);
+        assert_eq!(targets.hosts().count(), 1);
+        targets.remove("pi-5:19138").unwrap();
+        assert_eq!(listed(&targets), all[..2]);
+        assert!(targets.remove("pi-5:19138").is_err());
+        targets.add(&host("pi-5", "192.0.2.5:19138", &[]));
+        assert_eq!(listed(&targets), all);
+        targets.remove("pi-5").unwrap();
+        assert!(targets.exporters.is_empty());
+    }
+
+    #[test]
+    fn a_pod_that_is_scraped_already_is_left_as_it_is() {
+        let mut targets = empty();
+        targets
+            .foreign
+            .push(("mine".into(), "192.0.2.1:19138".into()));
+        targets.add(&host("votes", "192.0.2.1:19137", &[]));
+        targets.add(&host("pi-1", "192.0.2.1:19134", &PODS));
+        assert_eq!(
+            listed(&targets),
+            [
+                "gjallarhorn-exporter votes 192.0.2.1:19137",
+                "gjallarhorn-exporter pi-1 192.0.2.1:19134"
+            ]
+        );
+    }
+
+    #[test]
+    fn new_pods_of_a_listed_host_are_found_once() {
+        QUORUM.answer_at("127.83.0.1", "quorum");
+        BACKUP.answer_at("127.83.0.1", "pi");
+        let mut targets = empty();
+        targets.add(&host("pi-1", "127.83.0.1:1", &[]));
+        assert_eq!(targets.with_new_pods(&["pi-1".into()]), []);
+        let found = targets.with_new_pods(&[]);
+        assert_eq!(found[0].answering(), ["127.83.0.1:19137"]);
+        targets.add(&found[0]);
+        assert_eq!(targets.with_new_pods(&[]), []);
+    }
+
+    #[test]
+    fn the_quorum_of_a_host_is_not_scraped_twice() {
+        QUORUM.answer_at("127.83.0.2", "quorum");
+        // In place of the host's exporter, on a port that the test can name.
+        BACKUP.answer_at("127.83.0.2", "quorum");
+        assert!(!hosts::has_pod("pi-2", "127.83.0.2:19138", QUORUM));
     }
 }

@@ -1,0 +1,67 @@
+//! The chart's pods that run one role on a port of their node, beside the node's exporter.
+
+use crate::names::without_port;
+
+/// One kind of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Pod {
+    pub(super) role: &'static str,
+    /// The label `job`, as the chart has it.
+    pub(super) job: &'static str,
+    port: u16,
+}
+
+pub(super) const QUORUM: Pod = Pod {
+    role: "quorum",
+    job: "gjallarhorn-exporter-quorum",
+    port: 19137,
+};
+pub(super) const BACKUP: Pod = Pod {
+    role: "backup",
+    job: "gjallarhorn-exporter-backup",
+    port: 19138,
+};
+pub(super) const PODS: [Pod; 2] = [QUORUM, BACKUP];
+
+/// How many seconds one may take to answer. A firewall may drop the request.
+pub(super) const DEADLINE_SECONDS: u64 = 5;
+
+impl Pod {
+    /// The kind that is scraped with this label `job`.
+    pub(super) fn of_job(job: &str) -> Option<Pod> {
+        PODS.into_iter().find(|pod| pod.job == job)
+    }
+
+    /// Its `HOST:PORT` on the host of another `HOST:PORT`.
+    pub(super) fn beside(self, address: &str) -> String {
+        format!("{}:{}", without_port(address), self.port)
+    }
+
+    /// Whether a page of metrics is that of an exporter that runs its role.
+    pub(super) fn is_on(self, page: &str) -> bool {
+        let active = format!("gjallarhorn_role_active{{role=\"{}\"}} 1", self.role);
+        page.lines().any(|line| line == active)
+    }
+}
+
+#[cfg(test)]
+impl Pod {
+    /// Answers on its port of a loopback address, as an exporter with this role.
+    pub(super) fn answer_at(self, ip: &str, role: &str) {
+        use std::io::{BufRead as _, BufReader, Write as _};
+
+        let listener = std::net::TcpListener::bind(self.beside(ip)).unwrap();
+        let page = format!("# A page\ngjallarhorn_role_active{{role=\"{role}\"}} 1\n");
+        std::thread::spawn(move || {
+            for mut stream in listener.incoming().map_while(Result::ok) {
+                let mut head = BufReader::new(&stream).lines().map_while(Result::ok);
+                head.find(String::is_empty);
+                let length = page.len();
+                let _ = write!(
+                    stream,
+                    "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: {length}\r\n\r\n{page}"
+                );
+            }
+        });
+    }
+}
