@@ -37,21 +37,24 @@ impl Pod {
         format!("{}:{}", without_port(address), self.port)
     }
 
-    /// Whether a page of metrics is that of an exporter that runs its role.
-    pub(super) fn is_on(self, page: &str) -> bool {
-        let active = format!("gjallarhorn_role_active{{role=\"{}\"}} 1", self.role);
-        page.lines().any(|line| line == active)
+    /// Whether its role has found what it watches, by a page of metrics. `None` if that page is not
+    /// of an exporter with its role.
+    pub(super) fn is_active_on(self, page: &str) -> Option<bool> {
+        let start = format!("gjallarhorn_role_active{{role=\"{}\"}} ", self.role);
+        let value = page.lines().find_map(|line| line.strip_prefix(&start))?;
+        Some(value == "1")
     }
 }
 
 #[cfg(test)]
 impl Pod {
     /// Answers on its port of a loopback address, as an exporter with this role.
-    pub(super) fn answer_at(self, ip: &str, role: &str) {
+    pub(super) fn answer_at(self, ip: &str, role: &str, is_active: bool) {
         use std::io::{BufRead as _, BufReader, Write as _};
 
         let listener = std::net::TcpListener::bind(self.beside(ip)).unwrap();
-        let page = format!("# A page\ngjallarhorn_role_active{{role=\"{role}\"}} 1\n");
+        let value = u8::from(is_active);
+        let page = format!("# A page\ngjallarhorn_role_active{{role=\"{role}\"}} {value}\n");
         std::thread::spawn(move || {
             for mut stream in listener.incoming().map_while(Result::ok) {
                 let mut head = BufReader::new(&stream).lines().map_while(Result::ok);

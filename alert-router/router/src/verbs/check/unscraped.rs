@@ -91,7 +91,8 @@ impl Place {
         let Ok(Ok(page)) = timeout(deadline, server.page("/metrics")).await else {
             return false;
         };
-        self.pod.is_on(&String::from_utf8_lossy(&page.body))
+        let page = String::from_utf8_lossy(&page.body);
+        self.pod.is_active_on(&page).is_some()
     }
 
     /// Its host as `setup` takes it, so that neither the name nor the address changes.
@@ -208,10 +209,10 @@ mod tests {
 
     #[tokio::test]
     async fn a_role_that_answers_and_is_not_scraped_is_named() {
-        QUORUM.answer_at("127.83.1.1", "quorum");
-        BACKUP.answer_at("127.83.1.1", "backup");
-        QUORUM.answer_at("127.83.1.2", "quorum");
-        BACKUP.answer_at("127.83.1.2", "pi");
+        QUORUM.answer_at("127.83.1.1", "quorum", true);
+        BACKUP.answer_at("127.83.1.1", "backup", false);
+        QUORUM.answer_at("127.83.1.2", "quorum", true);
+        BACKUP.answer_at("127.83.1.2", "pi", true);
         let prometheus = scraping(&[
             [JOB, "pi-1", "127.83.1.1:19134", "up"],
             [JOB, "pi-2", "127.83.1.2:19134", "up"],

@@ -185,17 +185,18 @@ pub(super) fn node_exporter(address: &str) -> Option<String> {
 
 /// Whether a pod answers beside the exporter of a host. If so, a line says that.
 pub(super) fn has_pod(name: &str, address: &str, pod: Pod) -> bool {
-    let runs_role = |address: &str| {
+    let is_active = |address: &str| {
         let url = format!("http://{address}");
-        network::get(&url, "/metrics", &Access::default(), DEADLINE_SECONDS)
-            .is_ok_and(|page| pod.is_on(&page))
+        let page = network::get(&url, "/metrics", &Access::default(), DEADLINE_SECONDS).ok()?;
+        pod.is_active_on(&page)
     };
     let own = pod.beside(address);
-    if own == address || !runs_role(&own) {
+    // A role that finds nothing now may find something later.
+    if own == address || is_active(&own).is_none() {
         return false;
     }
     // Both would report the same member, so each alert about it would come twice.
-    if pod == QUORUM && runs_role(address) {
+    if pod == QUORUM && is_active(address) == Some(true) {
         return false;
     }
     print(&format!(

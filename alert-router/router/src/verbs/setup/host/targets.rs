@@ -481,8 +481,8 @@ mod tests {
 
     #[test]
     fn new_pods_of_a_listed_host_are_found_once() {
-        QUORUM.answer_at("127.83.0.1", "quorum");
-        BACKUP.answer_at("127.83.0.1", "pi");
+        QUORUM.answer_at("127.83.0.1", "quorum", false);
+        BACKUP.answer_at("127.83.0.1", "pi", true);
         let mut targets = empty();
         targets.add(&host("pi-1", "127.83.0.1:1", &[]));
         assert_eq!(targets.with_new_pods(&["pi-1".into()]), []);
@@ -494,9 +494,9 @@ mod tests {
 
     #[test]
     fn the_quorum_of_a_host_is_not_scraped_twice() {
-        QUORUM.answer_at("127.83.0.2", "quorum");
+        QUORUM.answer_at("127.83.0.2", "quorum", true);
         // In place of the host's exporter, on a port that the test can name.
-        BACKUP.answer_at("127.83.0.2", "quorum");
+        BACKUP.answer_at("127.83.0.2", "quorum", true);
         assert!(!hosts::has_pod("pi-2", "127.83.0.2:19138", QUORUM));
     }
 }
