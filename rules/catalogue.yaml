@@ -47,8 +47,8 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>)),"alert_id","/","cluster","node")
+        label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>)),"alert_id","/","cluster","node")
         or(label_replace((gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
   AppDown:
     set: house
@@ -559,7 +559,7 @@ alerts:
     host_label: instance
     rules:
     - severity: warning
-      wait: 0
+      wait: 300
   DiskErrors:
     set: essential
     file: house
@@ -672,7 +672,7 @@ alerts:
       wait: 600
       observed: |-
         label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)
-        (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(job,instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
+        (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
         or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="critical"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
       annotations:
@@ -680,12 +680,12 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)
+        label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)
         gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)
         label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
         or
         absent(up{job=~".*gjallarhorn-exporter.*"})
-        or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",<<critical>>})and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",<<critical>>}unless((up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)ALERTS{alertname="ExporterDown"}))and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
       annotations:
         description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
@@ -963,6 +963,13 @@ alerts:
     rules:
     - severity: warning
       wait: 600
+  HostnameChanged:
+    set: essential
+    file: watching
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 1200
   IdentityBroken:
     set: optional
     file: quorum
@@ -989,6 +996,17 @@ alerts:
     rules:
     - severity: warning
       wait: 600
+  KubeNodeDrained:
+    set: essential
+    file: microk8s
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 720
+      observed: |-
+        label_join(group by(instance)(label_replace(kube_node_spec_unschedulable==1,"instance","$1","node","(.+)"))and on(instance)label_replace(last_over_time(kube_pod_info{node!=""}[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})),"instance","$1","node","(.+)")
+        or on(instance)(group by(instance)(label_replace(kube_node_spec_unschedulable==1,"instance","$1","node","(.+)"))and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(instance)(gjallarhorn:held{alertname="KubeNodeDrained"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubeNodeDrained"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubeNodeDrained"}and <<fired>>)),"alert_id","/","instance")
+        or gjallarhorn:current{alertname="KubeNodeDrained"}and on(instance)(label_replace(kube_node_spec_unschedulable,"instance","$1","node","(.+)"))
   KubeNodeEvicting:
     set: house
     file: kubernetes
@@ -1108,8 +1126,8 @@ alerts:
     - severity: warning
       wait: 720
       observed: |-
-        label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"}and on(alert_id)(gjallarhorn:alert:open{alertname="NodeNotReady"}and <<fired>>)),"alert_id","/","cluster","node")
+        label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"}and on(alert_id)(gjallarhorn:alert:open{alertname="NodeNotReady"}and <<fired>>)),"alert_id","/","cluster","node")
         or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
   NodeRoleLabelWrong:
     set: essential
@@ -1423,9 +1441,15 @@ alerts:
     host_label: instance
     rules:
     - severity: critical
-      wait: 600
+      wait: 240
     - severity: warning
-      wait: 600
+      wait: 240
+      observed: |-
+        label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)
+        gjallarhorn_role_active==0
+        or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])> sum_over_time(gjallarhorn_role_active[30m]))
+        or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"} < 86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)(gjallarhorn:held{alertname="RoleMissing",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="RoleMissing",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="RoleMissing",severity="warning"}and <<fired>>)),"alert_id","/","job","instance","role")
+        or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
   RoleTableDiffers:
     set: optional
     file: quorum
@@ -1814,7 +1838,7 @@ alerts:
     hint: It fires if one of them is reached
     rules:
     - severity: warning
-      wait: 300
+      wait: 600
       observed: |-
         label_join(quorum_store_free_bytes < <<mebibytes>>*2^20
         or
@@ -1930,7 +1954,7 @@ alerts:
     threshold: entries
     rules:
     - severity: warning
-      wait: 300
+      wait: 600
       observed: |-
         label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))> <<entries>> unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
         or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)(gjallarhorn:held{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:held{alertname="VoterLagging"}and on(alert_id)(gjallarhorn:alert:open{alertname="VoterLagging"}and <<fired>>)),"alert_id","/","job","instance","cluster")
@@ -1942,7 +1966,7 @@ alerts:
     file: quorum
     rules:
     - severity: warning
-      wait: 180
+      wait: 900
       observed: |-
         label_join(max by(cluster)(quorum_members_online{role="standby"})> 0 and on(cluster)
         max by(cluster)(quorum_voters_online) < 3
@@ -2075,7 +2099,7 @@ alerts:
       label: pool
     rules:
     - severity: warning
-      wait: 0
+      wait: 120
       observed: |-
         label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
         -on(job,instance,pool,vdev)group_left()
@@ -2083,6 +2107,16 @@ alerts:
         > 0
         or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])> 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)(gjallarhorn:held{alertname="ZfsDiskSlow"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskSlow"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsDiskSlow"}and <<fired>>)))*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
         or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
+  ZfsErrorsOnMostDisks:
+    set: essential
+    file: zfs
+    host_label: instance
+    subject:
+      kind: pool
+      label: pool
+    rules:
+    - severity: warning
+      wait: 0
   ZfsPoolCapacity:
     set: essential
     file: zfs

@@ -157,7 +157,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Check that there is a good backup. Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        Check that there is a good backup of the disk ({{$labels.name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
       condition: smart_disk_failing == 1
       description: |-
@@ -177,7 +177,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
       condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
       description: |-
@@ -227,7 +227,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
       condition: 100 * smart_disk_wear_ratio >= 90
       description: |-

@@ -90,7 +90,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-disks
   - alert: DiskBadSectors
-    expr: gjallarhorn:alert:value{alertname="DiskBadSectors"}
+    expr: gjallarhorn:alert:value{alertname="DiskBadSectors"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''

@@ -22,7 +22,7 @@ tests:
               evidence: "fault 720 720 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -50,7 +50,7 @@ tests:
               evidence: "fault 600 600 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -59,7 +59,7 @@ tests:
               evidence: "fault 600 600 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-0002\ninterval 60"
               summary: "odin: disk (serial …0002) in pool tank failed its self-test. Replace it"
               over: "odin: disk (serial …0002) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …0002). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sdb`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -81,7 +81,7 @@ tests:
               evidence: "fault 480 480 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
-              action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -102,7 +102,7 @@ tests:
               evidence: "fault 720 720 SmartDiskFailing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) reports that it is failing. Replace it"
               over: "odin: disk (serial …K7PZ), failing disk alert cleared"
-              action: "Check that there is a good backup. Then copy what is on it to a new disk."
+              action: "Check that there is a good backup of the disk (serial …K7PZ). Then copy what is on it to a new disk."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
               condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
@@ -130,7 +130,7 @@ tests:
               evidence: "fault 300 300 SmartErrorsGrowing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank has 8 new bad sectors. Plan a new disk"
               over: "odin: disk (serial …K7PZ) in pool tank, media errors alert cleared"
-              action: "Check the backup, then test the disk overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               runbook_url: "/runbooks/SmartErrorsGrowing"
@@ -163,7 +163,7 @@ tests:
               evidence: "fault 300 300 SmartErrorsGrowing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) has 600 unreadable sectors. Plan a new disk"
               over: "odin: disk (serial …K7PZ), media errors alert cleared"
-              action: "Check the backup, then test the disk overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, copy what is on it to a new disk."
+              action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, copy what is on it to a new disk."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 600 pending, 2900 reallocated."
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               runbook_url: "/runbooks/SmartErrorsGrowing"
@@ -226,7 +226,7 @@ tests:
               evidence: "fault 1980 1980 SmartDiskWorn/warning/gjallarhorn-exporter/odin:19134/WD-0002\ninterval 60"
               summary: "odin: disk (serial …0002) is 90 % worn. Plan a new disk"
               over: "odin: disk (serial …0002), wear alert cleared"
-              action: "Within the next weeks, copy what is on it to a new disk."
+              action: "Plan to replace the disk (serial …0002). Within the next weeks, copy what is on it to a new disk."
               description: "This SSD has used 90 % of the writes that it is made for. It may work for longer, or become read-only. Model: WD40EFRX."
               condition: '100 * smart_disk_wear_ratio >= 90'
               runbook_url: "/runbooks/SmartDiskWorn"

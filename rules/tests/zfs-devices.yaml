@@ -20,13 +20,13 @@ tests:
       - series: zfs_vdev_info{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="raidz2-0",type="raidz",class="normal",disk=""}
         values: 1x210
     alert_rule_test:
-      - {alertname: ZfsDiskSlow, eval_time: 9m, exp_alerts: []}
+      - {alertname: ZfsDiskSlow, eval_time: 11m, exp_alerts: []}
       - alertname: ZfsDiskSlow
-        eval_time: 10m
+        eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: raidz2-0/wwn-0x5000c500a0000003, disk: wwn-0x5000c500a0000003}
             exp_annotations:
-              evidence: "fault 600 600 ZfsDiskSlow/warning/gjallarhorn-exporter/odin/tank/raidz2-0/wwn-0x5000c500a0000003\ninterval 60"
+              evidence: "fault 720 720 ZfsDiskSlow/warning/gjallarhorn-exporter/odin/tank/raidz2-0/wwn-0x5000c500a0000003\ninterval 60"
               summary: "odin: disk …0003 in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk …0003 in pool tank, slow disk alert cleared"
               action: >-

@@ -58,6 +58,8 @@ label_values! {
         Spared = "spared",
         /// Tell ZFS its new name.
         Import = "import",
+        /// Check what the disks of its pool share, because most of them have errors.
+        Check = "check",
     }
 }
 

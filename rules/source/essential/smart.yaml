@@ -85,7 +85,7 @@ groups:
             {{- else if eq $problem "spare" }}has few spare blocks left
             {{- else }}reports that it is failing{{ end }}. Replace it
           over: ${disk}, failing disk alert cleared
-          action: Check that there is a good backup. Then ${replace}.
+          action: Check that there is a good backup of the disk ({{ $labels.name }}). Then ${replace}.
           description: >-
             Disks that report this often stop within days or weeks.${about} Its full report: `sudo smartctl -a ${smartctl}`.
           runbook_url: /runbooks/SmartDiskFailing
@@ -121,7 +121,7 @@ groups:
             {{- if ne $value 1.0 }}s{{ end }}. Plan a new disk
           over: ${disk}, media errors alert cleared
           action: >-
-            Check the backup, then test the disk overnight: `sudo smartctl -t long ${smartctl}`. If the test fails or the count grows, ${replace}.
+            Check the backup, then test the disk ({{ $labels.name }}) overnight: `sudo smartctl -t long ${smartctl}`. If the test fails or the count grows, ${replace}.
           description: >-
             The disk cannot read some sectors, or has counted new errors within three days
             {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}
@@ -191,7 +191,7 @@ groups:
         annotations:
           summary: ${disk} is {{ $value }} % worn. Plan a new disk
           over: ${disk}, wear alert cleared
-          action: Within the next weeks, ${replace}.
+          action: Plan to replace the disk ({{ $labels.name }}). Within the next weeks, ${replace}.
           description: >-
             This SSD has used {{ $value }} % of the writes that it is made for. It may work for longer, or become read-only.${about}
           runbook_url: /runbooks/SmartDiskWorn

@@ -22,6 +22,7 @@ groups:
           zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
         ))
         * on (job, instance, pool, vdev) group_left (disk) ${disks}
+      pool_disks: group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})
       # Of each top-level vdev that was built with some.
       redundancy: |-
         zfs_vdev_redundancy_remaining
@@ -65,6 +66,11 @@ groups:
       time_left: >-
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
+      most_have_errors: query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)
+      # As in exporters/zfs/src/disks/advice.rs.
+      check_shared: >-
+        Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory
+        (`dmesg -T | tail -50`). Then run `zpool clear ${pool}` and `zpool scrub ${pool}`.
       # The sentences here are for an exporter that has none.
       repair: >-
         {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
@@ -100,6 +106,9 @@ groups:
         ${current_labels}
         ${here}
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+      # An action with a command for the disk names it.
+      disk_name: >-
+        {{ range $info }} ({{ .Labels.name }}){{ end }}
       smartctl: >-
         `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
       # How the disk that is the dot is replaced.
@@ -301,6 +310,7 @@ groups:
             {{- if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p) }} DEGRADED,{{ end }}
             can lose 0 more disks.
             {{ if eq $step "replace" }}Replace {{ $name }} now
+            {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
             {{- else if eq $step "online" }}Bring {{ $name }} online now
             {{- else if eq $step "import" }}Disk ({{ $name }}) has a new name
             {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
@@ -346,19 +356,20 @@ groups:
             {{ $lost := query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p) -}}
             {{ $log := query (printf `zfs_vdev_damaged{%s} == 1` $p) -}}
             {{ $spare := query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p) -}}
-            {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = ne (first $repairs).Labels.state "online" }}{{ end -}}
+            {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = and (ne $step "check") (ne (first $repairs).Labels.state "online") }}{{ end -}}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
             {{- if gt (len $lost) 1 }} lost {{ len $lost }} disks{{ $alone = false }}
             {{- else if $lost }} lost a disk
             {{- else if $log }} lost a log device
             {{- else if $alone }} has a disk with
             {{ range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev) }}{{ .Value }} {{ end }}errors
-            {{- else if ${uses_failed} }} uses a failed disk{{ $alone = eq (len $repairs) 1 }}
+            {{- else if ${uses_failed} }} uses a failed disk{{ $alone = and (ne $step "check") (eq (len $repairs) 1) }}
             {{- else }} DEGRADED{{ end }}
             {{- if $alone }} ({{ $name }}){{ end }}
             {{- range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p) }}, can lose {{ .Value }} more{{ end -}}
             .
             {{ if eq $step "replace" }}Replace {{ if $alone }}it{{ else }}{{ $name }} first{{ end }}
+            {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
             {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
             {{- else if eq $step "import" }}{{ if $alone }}It{{ else }}One{{ end }} has a new name
             {{- else if or (eq $step "wait") (${is_resilvering}) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
@@ -392,12 +403,41 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files alert cleared
           action: >-
+            ${here}
+            {{ if ${most_have_errors} }}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{ end -}}
             List the files as root: `zpool status -v ${pool}`. Restore each from a backup or a snapshot, then run
             `zpool scrub ${pool}`.
           description: >-
             ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data
             is fine.
           runbook_url: /runbooks/ZfsDataErrors
+
+      - alert: ZfsErrorsOnMostDisks
+        # More than half of the disks, and at least three: both sides of a mirror may well be worn out together. It does not wait, so that
+        # it comes before the alerts about each disk.
+        expr: |-
+          count by (job, instance, pool) (${disk_errors} > 0 and on (job, instance, pool, vdev) ${pool_disks}) >= 3
+          > count by (job, instance, pool) (${pool_disks}) / 2
+        condition: count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total) > 0) >= 3
+        identity: [job, instance, pool]
+        # A disk that has only one of the two series cannot be counted.
+        healthy: |-
+          ${pool_disks} unless on (job, instance, pool) (
+            ${pool_disks} unless on (job, instance, pool, vdev) zfs_vdev_errors_total
+            or zfs_vdev_errors_total > 0 unless on (job, instance, pool, vdev) zfs_vdev_info
+          )
+        removed: ${pool_removed}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} has errors on {{ $value }} disks. Replace none yet, check controller,
+            cables and power
+          over: >-
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, errors on most disks alert cleared
+          action: ${check_shared}
+          description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
+          runbook_url: /runbooks/ZfsErrorsOnMostDisks
 
       - alert: ZfsDeviceErrors
         # Only disks in use: errors of a disk that was taken out belong to ZfsPoolDegraded. Two minutes let zed take it out first.
@@ -435,7 +475,9 @@ groups:
             {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }}, errors alert cleared
           action: >-
             ${info}
-            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}`{{ if ${has_earlier} }} and `zpool scrub ${pool}`{{ end }}. If it is the disk: ${replace}.
+            {{ if ${most_have_errors} }}${check_shared}{{ else -}}
+            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}`{{ if ${has_earlier} }} and `zpool scrub ${pool}`{{ end }}. If it is the disk${disk_name}: ${replace}.
+            {{- end }}
           description: >-
             ${info}
             ${described} has had read, write or checksum errors
@@ -444,6 +486,8 @@ groups:
 
       - alert: ZfsDiskSlow
         # ZFS counts what took longer than 30 s (`zio_slow_io_ms`). A healthy disk does not do that even once.
+        # It waits as long as ZfsDeviceErrors, which explains it.
+        for: 2m
         expr: |-
           (
             zfs_vdev_slow_ios_total
@@ -476,7 +520,7 @@ groups:
             {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }}, slow disk alert cleared
           action: >-
             ${info}
-            Find the cause: ${smartctl} and `dmesg -T | tail -50`. If it is the disk, replace it before it fails: ${replace}.
+            Find the cause: ${smartctl} and `dmesg -T | tail -50`. If it is the disk${disk_name}, replace it before it fails: ${replace}.
           description: >-
             ${info}
             ${described} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took
@@ -513,7 +557,7 @@ groups:
             {{ $labels.pool }}, alert cleared
           action: >-
             ${info}
-            {{ range $info }}Check its cable. If it does not come back: ${steps}.
+            {{ range $info }}Check the cable of the disk ({{ .Labels.name }}). If it does not come back: ${steps}.
             {{- else }}See what is wrong with it: `zpool status ${pool}`. Remove it with `zpool remove`, then add a new one.{{ end }}
           description: >-
             ${info}

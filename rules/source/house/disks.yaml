@@ -18,6 +18,8 @@ groups:
     rules:
       - alert: DiskBadSectors
         # More than at any time within the last day: a few old ones that do not get more are no reason to replace a disk.
+        # It waits as long as DiskFailing, which explains it.
+        for: 5m
         expr: |-
           max by (job, instance, device) (
             (${sectors_by_disk} > min_over_time(${sectors_by_disk}[1d:2m]))

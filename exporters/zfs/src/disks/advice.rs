@@ -14,6 +14,8 @@ mod tests;
 
 /// The router cuts an action after so many letters.
 const LONGEST: usize = 600;
+/// Fewer disks with errors, such as both sides of a mirror, may well be worn out together.
+const SEVERAL: usize = 3;
 
 /// What to do about a device.
 #[derive(Clone, Debug)]
@@ -23,6 +25,8 @@ pub(crate) struct Advice {
     /// How its disk is replaced, if that takes more than one command. It continues a sentence, and
     /// has no full stop.
     pub(crate) replacement: Option<String>,
+    /// What to do about its whole pool, if most disks of that have errors.
+    pub(crate) for_pool: Option<String>,
     /// What ZFS has forgotten about it.
     pub(crate) earlier: Damage,
     /// ZFS has thrown its disk out: now, before the import or in another pool.
@@ -32,17 +36,35 @@ pub(crate) struct Advice {
 /// The advice for one of `all` members of the pools of a host.
 pub(crate) fn advise(member: &Member, all: &[Member]) -> Advice {
     let case = Case::new(member, all);
-    let next = next(member).map(|next| (next, case.action(next)));
+    let for_pool = if most_have_errors(&member.disk.pool, all) {
+        Some(case.action(Next::Check))
+    } else {
+        None
+    };
+    let next = next(member, for_pool.is_some()).map(|next| (next, case.action(next)));
     Advice {
         next,
+        for_pool,
         replacement: case.replacement(),
         earlier: member.earlier,
         has_failed: member.has_failed,
     }
 }
 
+/// Whether more than half of the disks of a pool have errors, as in the alert ZfsErrorsOnMostDisks.
+fn most_have_errors(pool: &str, all: &[Member]) -> bool {
+    let disks = all
+        .iter()
+        .filter(|member| member.disk.pool == pool && !member.is_apart());
+    let with_errors = disks
+        .clone()
+        .filter(|member| member.shows_errors || member.earlier.errors > 0)
+        .count();
+    with_errors >= SEVERAL && 2 * with_errors > disks.count()
+}
+
 /// The next step for a device.
-fn next(member: &Member) -> Option<Next> {
+fn next(member: &Member, most_have_errors: bool) -> Option<Next> {
     // A disk that ZFS has thrown out is not cured by finding it again.
     let is_missed = matches!(
         member.disk.state,
@@ -55,6 +77,8 @@ fn next(member: &Member) -> Option<Next> {
         (_, Presence::Moved(_)) if is_missed => Next::Import,
         (Step::Replace, Presence::AtItsPath) if is_missed && is_removed => Next::Online,
         (Step::Online, _) => Next::Online,
+        // A new disk would get the same errors.
+        (Step::Replace | Step::Spared, _) if most_have_errors => Next::Check,
         (Step::Replace, _) => Next::Replace,
         (Step::Spared, _) => Next::Spared,
     })
@@ -104,6 +128,12 @@ impl<'a> Case<'a> {
             Next::Wait => {
                 return format!(
                     "Let the resilver finish, and pull no disk until then. Its progress: `zpool status {pool}`."
+                );
+            }
+            Next::Check => {
+                return format!(
+                    "Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power \
+                     supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {pool}` and `zpool scrub {pool}`."
                 );
             }
             Next::Reconnect => (

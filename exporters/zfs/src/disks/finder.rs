@@ -210,6 +210,12 @@ impl Places {
                 },
                 table,
                 boots,
+                shows_errors: vdev.stats.as_ref().is_some_and(|stats| {
+                    [stats.read_errors, stats.write_errors, stats.checksum_errors]
+                        .into_iter()
+                        .flatten()
+                        .any(|errors| errors > 0)
+                }),
                 earlier: history.earlier(guid),
                 has_failed: false,
             });

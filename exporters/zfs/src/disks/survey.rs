@@ -30,6 +30,8 @@ pub(crate) struct Member {
     pub(super) table: Option<String>,
     /// Its disk has a partition for a boot loader.
     pub(super) boots: bool,
+    /// ZFS shows read, write or checksum errors of it.
+    pub(super) shows_errors: bool,
     /// What ZFS has forgotten about it.
     pub(super) earlier: Damage,
     /// ZFS has thrown its disk out: now, before the import or in another pool. Never set for a

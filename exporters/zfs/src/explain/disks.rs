@@ -8,6 +8,7 @@ use gjallarhorn_zfs::parse::activity::Latencies;
 use gjallarhorn_zfs::parse::model::{Class, SpareState, Vdev};
 
 use crate::disks::Disk;
+use crate::families::Next;
 use crate::identity::printed;
 use crate::io::does_io;
 use crate::numbers::float;
@@ -93,9 +94,15 @@ fn advice(report: &Report, out: &mut String) {
             disk.name, disk.guid
         );
     }
-    let steps = all().filter_map(|(disk, advice)| Some((disk.repair?.0, &advice.next.as_ref()?.1)));
-    for (order, action) in steps.collect::<BTreeMap<_, _>>() {
-        let _ = writeln!(out, "  {:<11} {action}", format!("step {order}"));
+    if let Some(action) = all().find_map(|(_, advice)| advice.for_pool.as_ref()) {
+        let _ = writeln!(out, "  first       {action}");
+    }
+    let steps = all().filter_map(|(disk, advice)| Some((disk.repair?.0, advice.next.as_ref()?)));
+    for (order, (step, action)) in steps.collect::<BTreeMap<_, _>>() {
+        // That step is the same for all disks, and was written above.
+        if *step != Next::Check {
+            let _ = writeln!(out, "  {:<11} {action}", format!("step {order}"));
+        }
     }
 }
 

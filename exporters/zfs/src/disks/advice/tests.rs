@@ -276,3 +276,34 @@ fn the_record_of_a_disk_ends_with_its_replacement() {
         assert_eq!(history.failed("tank").len(), failed);
     }
 }
+
+/// The actions for a mirror whose disks have these numbers of errors, and are DEGRADED if they have
+/// any.
+fn with_errors(counts: &[u64]) -> Vec<String> {
+    let marked = |(guid, count): (u64, &u64)| {
+        let state = match count {
+            0 => VdevState::Online,
+            _ => VdevState::Degraded,
+        };
+        let mut device = device(guid, state);
+        device.stats.as_mut().unwrap().checksum_errors = Some(*count);
+        device
+    };
+    let mut pool = mirror("tank", 1, device(21, VdevState::Online));
+    pool.root.as_mut().unwrap().children[0].children = (1..).zip(counts).map(marked).collect();
+    actions(&host(&[], false), &mut [pool], &mut History::default())
+}
+
+#[test]
+fn no_disk_is_replaced_while_most_have_errors() {
+    for counts in [&[30, 30, 30][..], &[30, 30, 30, 0, 0]] {
+        let actions = with_errors(counts);
+        assert_eq!(actions.len(), 3);
+        for action in actions {
+            assert!(action.contains("replace none yet"), "{action}");
+        }
+    }
+    for counts in [&[30, 30][..], &[30, 30, 0], &[30, 30, 30, 0, 0, 0]] {
+        assert!(with_errors(counts)[0].starts_with("Replace the disk"));
+    }
+}
