@@ -1,6 +1,9 @@
 //! Checks the alert rules of this checkout: their metrics, annotations, runbooks, tests and
 //! notifications.
 
+mod commands;
+mod waits;
+
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 

@@ -18,6 +18,8 @@ const MIN_FIRST: usize = 32;
 const MAX_NAME: usize = 24;
 /// Labels of our own rules that name an object, the most specific first.
 const OBJECT_LABELS: [&str; 5] = ["pool", "disk", "vdev", "target", "source"];
+/// Labels that name a host.
+const HOST_LABELS: [&str; 5] = ["node", "instance", "host", "hostname", "nodename"];
 
 /// Describes several alerts in `room` UTF-16 units. The first one is the most severe.
 pub(super) fn text(alerts: &[&TrackedAlert], room: usize) -> String {
@@ -181,6 +183,7 @@ fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
         .take(MAX_OTHERS)
         .map(|other| names_beside(other, alerts[0]));
     let (long, short): (Vec<String>, Vec<String>) = names.unzip();
+    let [long, short] = [long, short].map(without_repeats);
     let ending = |names: &[String]| match others - names.len() {
         0 => format!(", also {}", names.join(", ")),
         more => format!(", also {} and {more} more", names.join(", ")),
@@ -206,6 +209,24 @@ fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
     cut(&first, room.saturating_sub(units(&ending))) + &ending
 }
 
+/// Each name once. The alerts whose names are left out are counted.
+fn without_repeats(mut names: Vec<String>) -> Vec<String> {
+    let mut known = BTreeSet::new();
+    names.retain(|name| known.insert(name.clone()));
+    names
+}
+
+/// What the clause of an alert about one disk calls it: `bay 3` for `disk (bay 3, serial …K7PZ)`,
+/// or `…0003` for `disk …0003`. Its labels have only names that nobody can find on the disk.
+fn disk_name<'a>(alert: &TrackedAlert, clause: &'a str) -> Option<&'a str> {
+    // An alert about a whole pool may name a disk too.
+    alert.labels.get("vdev").or(alert.labels.get("serial"))?;
+    match clause.split_once("disk (") {
+        Some((_, rest)) => rest.split([',', ')']).next(),
+        None => clause.strip_prefix("disk ")?.split(' ').next(),
+    }
+}
+
 /// A long and a short name for an alert in a line that begins with `first`. Both leave out what the
 /// two have in common.
 fn names_beside(alert: &TrackedAlert, first: &TrackedAlert) -> (String, String) {
@@ -213,10 +234,12 @@ fn names_beside(alert: &TrackedAlert, first: &TrackedAlert) -> (String, String) 
     let [(place, clause), (first_place, clause_of_first)] = [&text, &first_text]
         .map(|text| split_place(text))
         .map(|(place, rest)| (place, first_clause(rest)));
-    let short = match naming_label(&[alert, first]) {
+    let short = match (disk_name(alert, clause), naming_label(&[alert, first])) {
         _ if place != first_place => place.to_owned(),
-        Some(label) => label_value(alert, &label),
-        None => cut(clause, MAX_NAME),
+        // Two partitions of one disk differ in their pool.
+        (Some(disk), _) if Some(disk) != disk_name(first, clause_of_first) => cut(disk, MAX_NAME),
+        (_, Some(label)) => label_value(alert, &label),
+        (_, None) => cut(clause, MAX_NAME),
     };
     let long = match (place == first_place, clause == clause_of_first) {
         (_, true) => short.clone(),
@@ -233,7 +256,6 @@ fn naming_label(alerts: &[&TrackedAlert]) -> Option<String> {
         let values: BTreeSet<_> = alerts.iter().map(|alert| alert.labels.get(name)).collect();
         values.len() == alerts.len() && !values.contains(&None)
     };
-    let hosts = ["node", "instance", "host", "hostname", "nodename"];
     let rank = |name: &str| {
         OBJECT_LABELS
             .iter()
@@ -246,15 +268,15 @@ fn naming_label(alerts: &[&TrackedAlert]) -> Option<String> {
         .map(|(name, _)| name)
         .filter(all_differ);
     names
-        .filter(|name| is_specific(name) || hosts.contains(name))
-        .min_by_key(|name| (hosts.contains(name), rank(name)))
+        .filter(|name| is_specific(name) || HOST_LABELS.contains(name))
+        .min_by_key(|name| (HOST_LABELS.contains(name), rank(name)))
         .map(str::to_owned)
 }
 
 fn label_value(alert: &TrackedAlert, label: &str) -> String {
     let value = clean(alert.labels.get(label).unwrap_or_default());
     match host(&alert.labels) {
-        Some(host) if value.starts_with(&host) => host,
+        Some(host) if HOST_LABELS.contains(&label) && value.starts_with(&host) => host,
         _ => cut(&value, MAX_NAME),
     }
 }

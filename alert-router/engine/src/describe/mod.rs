@@ -34,10 +34,12 @@ pub(crate) use summary::{
 pub(crate) use thing::{deployment_of, thing_id};
 use third_party::ThirdParty;
 
-use crate::names::hash_number;
+use crate::names::{AlertKey, hash_number};
+use crate::policy::Severity;
 use crate::state::heartbeat::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
 use crate::text::cut;
+use crate::time::Timestamp;
 
 /// The longest description of alerts, in UTF-16 units. It fits into the first line of a message,
 /// after the mark.
@@ -150,7 +152,7 @@ pub(crate) fn relevant_alerts(group: &Group) -> Vec<&TrackedAlert> {
 /// Sorts by severity, then by start, and keeps one of several firings or replicas of the same
 /// alert.
 fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
-    alerts.sort_by_key(|&alert| (Reverse(alert.severity), alert.started_at(), &alert.key));
+    alerts.sort_by_key(|&alert| place_in_line(alert));
     let mut known = BTreeSet::new();
     alerts.retain(|alert| known.insert(&alert.key.fingerprint));
     let mut replicas = BTreeSet::new();
@@ -158,25 +160,43 @@ fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
     alerts
 }
 
-/// The alert whose annotations are shown for the group: the most severe one that fires and that no
-/// other explains, of several the oldest. If none fires, the same of all alerts.
-pub(crate) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
-    most_important(group.alerts.iter())
+/// The order of alerts in a line. The key decides between those that began together.
+fn place_in_line(alert: &TrackedAlert) -> (Reverse<Severity>, Timestamp, &AlertKey) {
+    (Reverse(alert.severity), alert.started_at(), &alert.key)
 }
 
-/// The one of these alerts that stands for all.
-pub(crate) fn most_important<'a>(
-    alerts: impl Iterator<Item = &'a TrackedAlert>,
+/// The alert whose annotations are shown for the group: the one that its line begins with.
+pub(crate) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
+    first_in_line(relevant_alerts(group))
+}
+
+/// The one of these alerts that their line begins with.
+pub(crate) fn first_in_line<'a>(
+    alerts: impl IntoIterator<Item = &'a TrackedAlert>,
 ) -> Option<&'a TrackedAlert> {
-    alerts.max_by_key(|alert| {
-        (
-            alert.firing,
-            !alert.is_inhibited(),
-            alert.severity,
-            !alert.is_unknown(),
-            Reverse(alert.started_at()),
-        )
-    })
+    alerts.into_iter().min_by_key(|&alert| place_in_line(alert))
+}
+
+/// The host of an alert, if one of `others` is about another. Or else the place that its summary
+/// begins with, if that differs.
+pub(crate) fn place_among<'a>(
+    alert: &TrackedAlert,
+    mut others: impl Iterator<Item = &'a TrackedAlert> + Clone,
+) -> Option<String> {
+    let own_host = host(&alert.labels);
+    if own_host.is_some() && others.clone().any(|other| host(&other.labels) != own_host) {
+        return own_host;
+    }
+    // The line of another rule set does not begin with a place.
+    if !summary_has_place(alert) {
+        return None;
+    }
+    let place = |alert: &TrackedAlert| split_place(&full_text(alert)).0.to_owned();
+    let own_place = place(alert);
+    if others.any(|other| place(other) != own_place) {
+        return Some(own_place);
+    }
+    None
 }
 
 /// The host that all firing alerts are about; `None` if there are several, or none is known.

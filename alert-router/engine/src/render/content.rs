@@ -21,6 +21,8 @@ const MAX_TIMELINE: usize = 8;
 const MAX_FACTS: usize = 5;
 /// The longest description or action, in UTF-16 units.
 pub(super) const MAX_SENTENCE: usize = 600;
+/// The longest name of a host before an action, in UTF-16 units.
+const MAX_PLACE: usize = 64;
 
 /// The description of a stale group.
 const STALE: &str =
@@ -98,12 +100,10 @@ impl Content {
         policy: &Policy,
         notification: &Notification,
     ) -> Self {
-        // A line about the alerts that have joined must not be followed by the command for an older
-        // one.
         let news = line::new_alerts(group, notification);
         let is_about_news = line::is_about_news(group, notification, &news);
-        let new = news.iter().copied().filter(|_| is_about_news);
-        let main_alert = describe::most_important(new).or_else(|| describe::main_alert(group));
+        // A line about one alert must not be followed by the command for another.
+        let main_alert = line::first_alert(group, notification);
         // A main message stands for the whole group, also if its line names only what is new.
         let shows_news = is_about_news && !notification.main_message;
         let firing_alert = main_alert.filter(|_| group.open);
@@ -131,7 +131,7 @@ impl Content {
                 (false, false) => group.peak_severity,
             },
             description: description(group, firing_alert, shows_news),
-            action: firing_alert.and_then(action),
+            action: firing_alert.and_then(|alert| action_among(alert, &[group])),
             alerts: if group.alerts.len() > 1 {
                 all_alerts(&[group])
             } else {
@@ -190,6 +190,18 @@ fn description(
 /// What to do about an alert.
 pub(super) fn action(alert: &TrackedAlert) -> Option<String> {
     describe::action(alert).map(|text| cut(&text, MAX_SENTENCE))
+}
+
+/// The same in a message about these groups. If they are about several hosts, it says which one it
+/// is for: `For odin: Replace the disk`.
+pub(super) fn action_among(alert: &TrackedAlert, groups: &[&Group]) -> Option<String> {
+    let action = action(alert)?;
+    let others = groups.iter().flat_map(|group| group.alerts.iter());
+    Some(match describe::place_among(alert, others) {
+        // A backtick in a label would turn the words into a command, and the command into words.
+        Some(place) => format!("For {}: {action}", cut(&place.replace('`', "'"), MAX_PLACE)),
+        None => action,
+    })
 }
 
 /// The timeline, or nothing if all its entries have the same time.

@@ -110,15 +110,7 @@ pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Optio
         .groups
         .get(&notified.group)
         .filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
-    let news = notification.news();
-    let is_about_news = notification.kind != Kind::Reminder;
-    let joined = describe::most_important(
-        group
-            .firing()
-            .filter(|alert| is_about_news && news.contains(&alert.key)),
-    );
-    joined
-        .or_else(|| describe::main_alert(group))
+    line::first_alert(group, notification)
         .filter(|_| is_new && !notification.plain)
         .map(GraphSubject::of)
 }

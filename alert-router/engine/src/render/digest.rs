@@ -77,13 +77,26 @@ impl<'a> Part<'a> {
         self.group.unknown_since().is_some() && self.news.iter().all(|alert| alert.is_unknown())
     }
 
-    /// The first thing to do, for a digest that names this group as its first.
-    fn action(&self) -> Option<String> {
-        let alert = describe::most_important(self.news.iter().copied())
-            .or_else(|| describe::main_alert(self.group))?;
-        content::action(alert)
-            .filter(|_| self.group.open)
-            .map(|action| format!("(first alert) {action}"))
+    /// The alert that [`Part::subject`] begins with, if the group is open.
+    fn first_alert(&self) -> Option<&'a TrackedAlert> {
+        if !self.group.open {
+            return None;
+        }
+        describe::first_in_line(self.news.iter().copied())
+            .or_else(|| describe::main_alert(self.group))
+    }
+
+    /// The first thing to do, for a digest of `groups` that names this one as its first.
+    fn action(&self, groups: &[&Group]) -> Option<String> {
+        let action = content::action_among(self.first_alert()?, groups)?;
+        Some(format!("(first alert) {action}"))
+    }
+
+    /// The links of such a digest.
+    fn links(&self, policy: &Policy, at: Timestamp) -> Vec<links::Link> {
+        self.first_alert()
+            .map(|alert| links::for_digest(self.id, self.group, alert, policy, at))
+            .unwrap_or_default()
     }
 
     fn subject(&self) -> String {
@@ -152,11 +165,11 @@ pub(super) fn content(
         action: parts
             .first()
             .filter(|_| notification.announces())
-            .and_then(Part::action),
+            .and_then(|first| first.action(&groups)),
         attach_list: true,
-        links: sorted
+        links: parts
             .first()
-            .map(|(id, first)| links::for_digest(id, first, policy, notification.at))
+            .map(|first| first.links(policy, notification.at))
             .unwrap_or_default(),
         omissions: omissions(&groups),
         since: groups.iter().map(|group| group.started_at()).min(),
@@ -248,10 +261,7 @@ fn already_firing_line(phrase: &str, alerts: usize, parts: &[Part<'_>]) -> Strin
         0 => String::new(),
         critical => format!(", {critical} critical"),
     };
-    let first = parts
-        .first()
-        .map(|part| part.group.subject.as_str())
-        .unwrap_or_default();
+    let first = parts.first().map(Part::subject).unwrap_or_default();
     format!("{phrase}: {alerts} alerts{critical}. First: {first}")
 }
 

@@ -138,6 +138,33 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
     with_mark(group_mark(group), &text)
 }
 
+/// The alert that the line of [`for_group`] begins with. The message has its texts and links.
+pub(super) fn first_alert<'a>(
+    group: &'a Group,
+    notification: &Notification,
+) -> Option<&'a TrackedAlert> {
+    let news = new_alerts(group, notification);
+    let alerts = match group.unknown_since() {
+        _ if is_about_news(group, notification, &news) => news,
+        _ if group.stale || !group.open || news.is_empty() => describe::relevant_alerts(group),
+        _ if notification.kind == Kind::Reminder => {
+            let old = old_alerts(group, &news);
+            if old.is_empty() { news } else { old }
+        }
+        Some(_) => news,
+        None => describe::relevant_alerts(group),
+    };
+    describe::first_in_line(alerts)
+}
+
+/// The alerts that a reminder is about, beside the new ones.
+fn old_alerts<'a>(group: &'a Group, news: &[&TrackedAlert]) -> Vec<&'a TrackedAlert> {
+    let new: BTreeSet<&AlertKey> = news.iter().map(|alert| &alert.key).collect();
+    let mut old = describe::relevant_alerts(group);
+    old.retain(|alert| !new.contains(&alert.key));
+    old
+}
+
 /// Whether a message is about its new alerts, and not about the whole group.
 pub(super) fn is_about_news(
     group: &Group,
@@ -168,9 +195,7 @@ fn reminder_with_news(
     policy: &Policy,
     now: Timestamp,
 ) -> String {
-    let new: BTreeSet<&AlertKey> = news.iter().map(|alert| &alert.key).collect();
-    let mut old = describe::relevant_alerts(group);
-    old.retain(|alert| !new.contains(&alert.key));
+    let old = old_alerts(group, &news);
     if old.is_empty() {
         return describe::alerts_text(news);
     }

@@ -7,7 +7,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use url::Url;
 
 use super::cluster_name::is_inside_cluster;
-use crate::describe::{self, Identity};
+use crate::describe::Identity;
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
 use crate::state::{Group, TrackedAlert};
@@ -234,12 +234,15 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
     )
 }
 
-/// The links of a digest: to the router's list of all alerts, and those of the group that its line
+/// The links of a digest: to the router's list of all alerts, and those of the alert that its line
 /// names as the first.
-pub(super) fn for_digest(id: &GroupId, first: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
-    let Some(alert) = describe::main_alert(first).filter(|_| first.open) else {
-        return Vec::new();
-    };
+pub(super) fn for_digest(
+    id: &GroupId,
+    first: &Group,
+    alert: &TrackedAlert,
+    policy: &Policy,
+    at: Timestamp,
+) -> Vec<Link> {
     let home = policy
         .action_links
         .as_ref()

@@ -186,7 +186,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                     &line::open_text(group, policy, state.last_event_at),
                 ),
                 since: group.started_at(),
-                action: alert.and_then(content::action),
+                action: alert.and_then(|alert| content::action_among(alert, &[group])),
                 runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
                 maintenance_until: group.maintenance_until,
                 episode: group.episode,

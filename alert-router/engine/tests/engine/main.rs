@@ -6,7 +6,9 @@
 )]
 
 mod acknowledge;
+mod commands;
 mod drop;
+mod ended;
 mod evidence;
 mod fallback;
 mod format_1;

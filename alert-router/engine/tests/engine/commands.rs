@@ -1,0 +1,127 @@
+//! The action of a message belongs to the alert that its first line begins with, and the line has a
+//! readable name for each other alert.
+
+use gjallarhorn_engine::{Alert, Kind, Notification};
+
+use crate::support::*;
+
+/// Errors on a disk, with the labels of ZfsDeviceErrors. All begin in the same evaluation.
+fn errors(host: &str, pool: &str, name: &str) -> Alert {
+    let summary = format!("{host}: disk ({name}) in pool {pool} has 3 errors. Check its cable");
+    let disk = format!("wwn-0x5000c500a000{}", name.rsplit('…').next().unwrap());
+    Alert {
+        labels: labels(&[
+            ("alertname", "ZfsDeviceErrors"),
+            ("severity", "warning"),
+            ("instance", host),
+            ("pool", pool),
+            ("vdev", &format!("raidz2-0/{disk}")),
+            ("disk", &disk),
+        ]),
+        annotations: labels(&[("summary", &summary), ("action", &format!("Pull {name}."))]),
+        starts_at: START,
+        fingerprint: format!("{host}-{pool}-{name}"),
+        ..Alert::default()
+    }
+}
+
+fn on_hosts(hosts: &[&str]) -> Vec<Alert> {
+    let on_host = |host: &&str| errors(host, "tank", &format!("serial …{host}"));
+    hosts.iter().map(on_host).collect()
+}
+
+/// Checks a message about alerts of [`on_hosts`].
+fn check(world: &World, message: &Notification) {
+    let push = world.engine.draft(message).push();
+    let (_, rest) = push.title.split_once('…').unwrap();
+    let (host, _) = rest.split_once(')').unwrap();
+    let action = format!("For {host}: Pull serial …{host}.");
+    assert!(push.text.contains(&action), "{:?}: {push:?}", message.kind);
+}
+
+/// Checks and delivers what is due.
+fn checked(world: &mut World) -> Vec<Kind> {
+    let mut kinds = Vec::new();
+    for target in [discord(), mail()] {
+        while let Some(message) = world.start(&target) {
+            check(world, &message);
+            world.deliver(&message);
+            kinds.push(message.kind);
+        }
+    }
+    kinds
+}
+
+#[test]
+fn each_kind_of_message_has_the_action_of_its_first_alert_and_names_the_host() {
+    let all = on_hosts(&["c", "d", "a", "b", "e"]);
+    let mut world = World::new(policy());
+    assert!(!checked(world.receive(hook("a", &all[..2]))).is_empty());
+    assert!(!checked(world.wait(HOUR).receive(hook("a", &all[..4]))).is_empty());
+    let one_over = [&all[..3], &[over(&all[3])]].concat();
+    let mut kinds = checked(world.wait(HOUR).receive(hook("a", &one_over)));
+    kinds.extend(checked(world.wait(HOUR)));
+    kinds.extend(checked(world.wait(25 * HOUR).receive(hook("a", &all[..3]))));
+    assert!(kinds.contains(&Kind::Reminder), "{kinds:?}");
+    assert!(kinds.contains(&Kind::Edit), "{kinds:?}");
+    // An alert joins while a reminder is due.
+    let joined = [&all[..3], &all[4..]].concat();
+    assert!(!checked(world.wait(14 * 24 * HOUR).receive(hook("a", &joined))).is_empty());
+    let groups = world.engine.firing_groups();
+    assert_eq!(groups[0].action.as_deref(), Some("For a: Pull serial …a."));
+}
+
+#[test]
+fn a_digest_names_the_host_of_its_action() {
+    let mut world = World::new(policy());
+    for number in 0..40 {
+        let host = format!("h{number}");
+        world.receive(hook(&host, &on_hosts(&[&host])));
+    }
+    let message = world.deliver_next(&mail());
+    assert!(matches!(message.kind, Kind::Digest(_)), "{message:?}");
+    check(&world, &message);
+}
+
+fn line(alerts: &[Alert]) -> String {
+    let mut world = World::new(policy());
+    let message = world.receive(hook("a", alerts)).deliver_next(&mail());
+    world.line(&message)
+}
+
+#[test]
+fn other_disks_are_named_as_in_their_own_lines() {
+    let disks = |pools: [&str; 4]| {
+        let names = [
+            "bay 1, serial …01",
+            "bay 2, serial …02",
+            "serial …03",
+            "serial …04",
+        ];
+        let on_odin = |(pool, name)| errors("odin", pool, name);
+        Vec::from_iter(pools.into_iter().zip(names).map(on_odin))
+    };
+    for pools in [["a", "a", "a", "a"], ["a", "hba", "hba", "hba"]] {
+        assert_eq!(
+            line(&disks(pools)),
+            "🟠 odin: disk (bay 1, serial …01) in pool a has 3 errors, also bay 2, serial …03, serial …04"
+        );
+    }
+}
+
+#[test]
+fn no_name_is_repeated() {
+    let others = ["serial …02", "serial …03", "serial …04"].map(|name| errors("thor", "a", name));
+    assert_eq!(
+        line(&[&[errors("odin", "a", "serial …01")], &others[..]].concat()),
+        "🟠 odin: disk (serial …01) in pool a has 3 errors, also thor and 2 more"
+    );
+}
+
+#[test]
+fn a_pool_whose_name_begins_with_that_of_its_host_keeps_its_name() {
+    assert_eq!(
+        line(&[warning("a"), warning("odin-backup")]),
+        "🟠 odin: 2 pools DEGRADED (a, odin-backup)"
+    );
+}
