@@ -59,13 +59,14 @@ terms:
   # It has passed through the recording rules, so alerts can fire. That of earlier releases does not show this.
   proven: gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"} and on () @watchdog
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
+  # `setup` and `alerts apply` add the label `rules` to each alert, and not to its state.
   without_data: >-
-    @firing(%1) and ignoring (alertstate, alert_id, alert_group, alert_state) gjallarhorn:alert:state{alert_state="no_data"}
+    @firing(%1) and ignoring (alertstate, rules, alert_id, alert_group, alert_state) gjallarhorn:alert:state{alert_state="no_data"}
   # Faults that have not lasted long enough for their alert.
   pending: >-
     ALERTS{@host,alertstate="pending",severity=~"critical|warning"}
     or gjallarhorn:alert:state{@host,alert_state=~"fault|no_data",severity=~"critical|warning"}
-    unless ignoring (alertstate, alert_id, alert_group, alert_state) ALERTS{alertstate="firing"}
+    unless ignoring (alertstate, rules, alert_id, alert_group, alert_state) ALERTS{alertstate="firing"}
   ranked: >-
     label_join(6 * @without_data(critical) or 4 * @without_data(.*), "was", "", "severity")
     or ignoring (was) (7 * @firing(critical) or 5 * @firing(warning) or 3 * @firing(.*))
@@ -75,7 +76,6 @@ terms:
       %1, "where", " ", "instance", "ups", "pool", "device", "mountpoint", "namespace", "name", "app", "pod", "persistentvolumeclaim",
       "cronjob", "target", "item", "role", "source", "check", "node", "cluster"
     )
-  # `explained` is made of rules/inhibitions.yaml. It has the alerts that another one explains.
   alerts: >-
     max by (alertname, alert, cluster, where, was) (label_join(@placed(@ranked), "alert", "", "alertname"))
     or on () label_replace(0 * group(@proven) unless on () @gaps(.*), "alert", "-", "", "")

@@ -32,10 +32,9 @@ rows:
       - kind: table
         title: Alerts
         about: >-
-          Causes come first, the most severe at the top, and then the alerts that they explain. Silenced alerts are listed too. "no data"
-          is an alert whose fault can be neither seen nor ruled out now. "pending" has not lasted long enough.
+          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
+          not lasted long enough.
         size: [24, 10]
-        last: on (alertname, where) (@placed(@explained) or @placed(@ranked) < 4)
         ask: [{expr: "@alerts"}]
         columns:
           - of: A

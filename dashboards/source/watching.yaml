@@ -14,7 +14,7 @@ rows:
         title: Problems
         about: >-
           A source is unreadable if its last reading failed, or if it has missed three readings and five minutes. One that a host does not
-          have is not counted. A missing role was seen on its host before.
+          have is not counted, nor is an info alert. A missing role was seen on its host before.
         steps: [green, red 1]
         ask:
           - expr: >-
@@ -27,7 +27,7 @@ rows:
             legend: Sources unreadable
             steps: [green, orange 1]
             gaps: "@down($role)"
-          - expr: count(@firing(.*)) or 0 * group(@proven)
+          - expr: count(@firing(critical|warning)) or 0 * group(@proven)
             legend: Alerts that fire
             steps: [green, orange 1]
       - kind: table

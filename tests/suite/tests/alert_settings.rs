@@ -53,7 +53,7 @@ fn of_router(settings: &str) -> Result<Groups> {
 }
 
 /// The path of Helm.
-fn helm() -> Result<String> {
+pub(crate) fn helm() -> Result<String> {
     let tools =
         Program::new("manifests", checkout().join("tests/rig/peers/manifests.sh")).run(TIMEOUT)?;
     Ok(format!(
@@ -71,7 +71,7 @@ fn values(settings: &str) -> String {
 }
 
 /// The rules that the chart makes.
-fn of_chart(helm: &str, settings: &str) -> Result<Groups> {
+pub(crate) fn of_chart(helm: &str, settings: &str) -> Result<Groups> {
     let folder = temporary()?;
     fs::write(folder.path().join("values.yaml"), values(settings))?;
     let program = Program::new("helm", helm)

@@ -4,6 +4,7 @@
 
 mod answered;
 mod house;
+mod installed;
 mod shown;
 mod wall;
 
@@ -24,7 +25,7 @@ const ALERTS: &str = "families:
     labels:
       {alertname: any, alertstate: [pending, firing], severity: any, job: any, instance: any, cluster: any, node: any, pool: any, vdev: any,
        state: any, role: any, source: any, namespace: any, persistentvolumeclaim: any, check: any, target: any, item: any, part: any,
-       type: any, data: any, ups: any, device: any, condition: any, told_by: any, serial: any, app: any, file: any}
+       type: any, data: any, ups: any, device: any, condition: any, told_by: any, serial: any, app: any, file: any, rules: any}
   - name: gjallarhorn:alert:state
     from: rules
     version: this checkout

@@ -105,10 +105,6 @@ fn table(panel: &Panel, role: &str) -> Result<Vec<String>> {
         .filter(|column| column.query() == Some(0));
     let green = verdict.and_then(|column| Green::of(&column.steps, &column.words));
     let sorted = green.map_or_else(|| rows.clone(), |green| green.last(&rows, &values));
-    let sorted = match &panel.last {
-        Some(last) => format!("sort_desc(({rows}) unless {last}) or sort_desc({rows})"),
-        None => sorted,
-    };
     let rows = known(panel, role).unwrap_or(rows);
     Ok(std::iter::once(sorted)
         .chain(

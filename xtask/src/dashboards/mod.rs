@@ -9,7 +9,6 @@
 pub mod colours;
 pub mod file;
 pub mod grafana;
-mod inhibitions;
 mod missing;
 pub mod panel;
 pub mod source;
@@ -30,10 +29,6 @@ use crate::{Generated, tree};
 pub fn generate(root: &Path) -> Result<Generated> {
     let (folder, sources) = (root.join("dashboards"), root.join("dashboards/source"));
     let common = terms::Common::parse(&tree::read(&sources.join("common.yml"))?)?;
-    let common = common.with(
-        "explained",
-        inhibitions::explained(&tree::read(&root.join("rules/inhibitions.yaml"))?)?,
-    );
     let problems = problems(&root.join("rules"))?;
     let render = |name: &Path| -> Result<_> {
         let dashboard =

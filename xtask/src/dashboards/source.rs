@@ -110,9 +110,6 @@ pub struct Panel {
     /// Makes a table a list of findings, with the verdict in this label. It has a row "no data" for
     /// each host with a gap, and a row "none" if there is neither a finding nor a gap.
     pub list: Option<String>,
-    /// The rows of a table that come after all others: the right side of an `unless`. In both
-    /// parts, the highest value is first.
-    pub last: Option<String>,
     /// Its queries.
     pub ask: Vec<Ask>,
     /// Leaves out the headings of a table, to have room for one more row.

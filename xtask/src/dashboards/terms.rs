@@ -36,12 +36,6 @@ impl Common {
         yaml_serde::from_str(text).context("read what all dashboards share")
     }
 
-    /// The same with a term that is generated.
-    pub(super) fn with(mut self, name: &str, expression: String) -> Self {
-        self.terms.insert(name.to_owned(), expression);
-        self
-    }
-
     /// The panel that says which exporters of this dashboard are down.
     pub(super) fn exporters(&self, dashboard: &Dashboard) -> Panel {
         let others = dashboard

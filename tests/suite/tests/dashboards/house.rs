@@ -13,6 +13,8 @@ use gjallarhorn_suite::dashboards::reading::Moment;
 use gjallarhorn_suite::tree;
 use tempfile::TempDir;
 
+use super::installed::Rules;
+
 /// Unpacking a package for the first time may need the network.
 const START: Duration = Duration::from_secs(300);
 /// The seconds of a situation. It is healthy at first.
@@ -96,7 +98,7 @@ const HEALTHY: &str = include_str!("situations/healthy.txt");
 struct House(BTreeMap<(String, String), BTreeMap<String, String>>);
 
 impl House {
-    fn healthy() -> Result<Self> {
+    fn healthy(rules: &Rules) -> Result<Self> {
         let mut house = Self::default();
         for (job, instance, role, file) in PAGES {
             let own = if ["", "zfs"].contains(role) {
@@ -109,16 +111,16 @@ impl House {
             } else {
                 format!("page {file}")
             };
-            house.change(&format!("[{job} {instance}]\nup 1\n{own}{page}"))?;
+            house.change(&format!("[{job} {instance}]\nup 1\n{own}{page}"), rules)?;
         }
-        house.change(HEALTHY)?;
+        house.change(HEALTHY, rules)?;
         Ok(house)
     }
 
     /// `[JOB INSTANCE]` selects a target. Then `SERIES VALUE` sets a sample, `page FILE` all those
     /// of a file, and `drop START` removes the series that start so. `down` leaves only `up 0`, and
-    /// `---` is the end.
-    fn change(&mut self, lines: &str) -> Result<()> {
+    /// `---` is the end. `alert …` sets the series of [`Rules::series`].
+    fn change(&mut self, lines: &str, rules: &Rules) -> Result<()> {
         let mut target = (String::new(), String::new());
         for line in lines
             .lines()
@@ -136,6 +138,11 @@ impl House {
             match line.split_once(' ') {
                 None if line == "down" => *samples = [("up".to_owned(), "0".to_owned())].into(),
                 Some(("drop", start)) => samples.retain(|series, _| !series.starts_with(start)),
+                Some(("alert", alert)) => {
+                    for series in rules.series(alert)? {
+                        samples.insert(series, "1".to_owned());
+                    }
+                }
                 Some(("page", file)) => samples.extend(
                     tree::read(&checkout().join(file))?
                         .lines()
@@ -196,6 +203,8 @@ pub(super) struct Situation<'a> {
     pub(super) since: u64,
     /// The seconds between two scrapes.
     pub(super) interval: u64,
+    /// The rules that its Prometheus has.
+    pub(super) rules: &'a Rules,
 }
 
 /// A Prometheus that has stored some situations.
@@ -208,7 +217,8 @@ pub(super) struct Stored {
 
 impl Stored {
     pub(super) fn start(situations: &[Situation<'_>]) -> Result<Self> {
-        let (folder, port, healthy) = (temporary()?, free_port()?, House::healthy()?);
+        let folder = temporary()?;
+        let port = free_port()?;
         let [samples, data, config] =
             ["samples", "data", "prometheus.yml"].map(|name| folder.path().join(name));
         let mut ends = Vec::new();
@@ -218,11 +228,14 @@ impl Stored {
                 changes,
                 since,
                 interval,
+                rules,
             },
         ) in (0..).map(|index| FIRST + index * APART).zip(situations)
         {
-            let (mut changed, mut text) = (healthy.clone(), String::new());
-            changed.change(changes)?;
+            let healthy = House::healthy(rules)?;
+            let mut changed = healthy.clone();
+            changed.change(changes, rules)?;
+            let mut text = String::new();
             for second in (0..LENGTH).step_by(usize::try_from(*interval)?) {
                 (if second < LENGTH - since {
                     &healthy

@@ -11,13 +11,20 @@ use gjallarhorn_suite::dashboards::reading::Moment;
 use serde_json::Value;
 
 use super::house::{Situation, Stored};
+use super::installed::Rules;
 
 /// The name of a situation, its file, for how many seconds it has lasted, and the colours that no
 /// panel may have.
-const SITUATIONS: [(&str, &str, u64, &[&str]); 8] = [
+const SITUATIONS: [(&str, &str, u64, &[&str]); 9] = [
     (
         "healthy",
         include_str!("situations/healthy.txt"),
+        900,
+        &["<red>", "<orange>", "<yellow>"],
+    ),
+    (
+        "a container at its limit",
+        include_str!("situations/container.txt"),
         900,
         &["<red>", "<orange>", "<yellow>"],
     ),
@@ -77,24 +84,28 @@ const GRAPHS: [(&str, &str, &str); 4] = [
 const INTERVALS: [u64; 2] = [15, 120];
 
 #[test]
-#[ignore = "needs Prometheus"]
+#[ignore = "needs Prometheus and Helm"]
 fn every_dashboard_says_what_is_known_and_what_is_not() -> Result<()> {
+    // The interval does not change the labels of an alert, so each is tried with one installation.
+    let installed = [Rules::of_setup()?, Rules::of_chart()?];
     let cases: Vec<_> = INTERVALS
         .iter()
-        .flat_map(|interval| SITUATIONS.map(|one| (one, *interval)))
+        .zip(&installed)
+        .flat_map(|(interval, rules)| SITUATIONS.map(|one| (one, *interval, rules)))
         .collect();
     let situations = cases
         .iter()
-        .map(|&((_, changes, since, _), interval)| Situation {
+        .map(|&((_, changes, since, _), interval, rules)| Situation {
             changes,
             since,
             interval,
+            rules,
         });
     let stored = Stored::start(&situations.collect::<Vec<_>>())?;
     let mut findings = Vec::new();
     for dashboard in super::generated()? {
         let uid = dashboard["uid"].as_str().context("a dashboard has a uid")?;
-        for (((name, file, _, forbidden), interval), end) in cases.iter().zip(&stored.ends) {
+        for (((name, file, _, forbidden), interval, _), end) in cases.iter().zip(&stored.ends) {
             let shown = end.read(&dashboard)?;
             let coloured = shown
                 .iter()
