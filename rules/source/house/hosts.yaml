@@ -29,13 +29,13 @@ groups:
         min_over_time((
           min by (job, instance) (
             label_replace(min_over_time((${percent_of_memory})[2m:15s]), "when", "recent", "", "")
-            or last_over_time((${percent_of_memory})[15m:1m] offset 1m)
+            or last_over_time((${percent_of_memory})[15m:15s] offset 15s)
           )
           and on (job, instance) (
-            (node_vmstat_oom_kill > 0) != last_over_time(node_vmstat_oom_kill[15m] offset 1m)
-            or (host_oom_kills_total > 0) != last_over_time(host_oom_kills_total[15m] offset 1m)
+            (node_vmstat_oom_kill > 0) != last_over_time(node_vmstat_oom_kill[15m] offset 15s)
+            or (host_oom_kills_total > 0) != last_over_time(host_oom_kills_total[15m] offset 15s)
           )
-        )[15m:1m])
+        )[15m:15s])
       # More than in HostMemoryLow, because a scrape seldom sees the lowest value.
       percent_at_kill: "10"
       # The host role and node_exporter have these with the same labels.
@@ -217,7 +217,7 @@ groups:
           runbook_url: /runbooks/HostOutOfMemory
 
       - alert: HostMemoryLimitReached
-        # All other kills. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first. `memory_at_kills` may be a minute late.
+        # All other kills. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first. `memory_at_kills` may be 15 s late.
         for: 2m
         expr: ${kills} > 0 unless on (job, instance) ${memory_at_kills} < ${percent_at_kill}
         identity: [job, instance]
