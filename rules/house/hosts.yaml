@@ -76,8 +76,8 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 and on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
-      or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes))
+      or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
+      or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostOutOfMemory

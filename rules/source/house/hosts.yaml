@@ -200,8 +200,8 @@ groups:
         expr: ${kills} > 0 and on (job, instance) ${memory_at_kills} < ${percent_at_kill}
         identity: [job, instance]
         healthy: |-
-          (${kills_counted})
-          and on (job, instance) (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
+          (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
+          and on (job, instance) (${kills_counted})
         labels:
           severity: warning
         annotations:
