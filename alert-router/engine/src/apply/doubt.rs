@@ -10,13 +10,11 @@ use crate::decision::DecisionKind;
 use crate::learned::End;
 use crate::names::{AlertKey, GroupId};
 use crate::scrape::Scrape;
-use crate::state::certainty::{Doubt, Ending, Reason, Scraped};
+use crate::state::certainty::{Doubt, Ending, Reason, Scraped, UNKNOWN_AFTER};
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::Evidence;
 
-/// After this much doubt an alert is unknown. A restart of an exporter or a host takes less.
-pub(super) const UNKNOWN_AFTER: Duration = Duration::from_secs(5 * 60);
 /// How long Alertmanager keeps an alert that Prometheus no longer sends.
 const EXPIRY: Duration = Duration::from_secs(240);
 

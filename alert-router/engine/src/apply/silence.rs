@@ -248,7 +248,8 @@ impl State {
             .iter()
             .filter(|(_, sender)| !sender.watchdogs.is_empty());
         let name = match (with_watchdog.next(), with_watchdog.next()) {
-            (Some((only, _)), None) => only,
+            // A sender that must have our rules is that of the servers. Another may be a cluster.
+            (Some((only, _)), None) if !policy.expects_rules(usual_sender) => only,
             _ => usual_sender,
         };
         let sender = self.senders.get(name);

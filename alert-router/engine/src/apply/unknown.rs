@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::Context;
-use super::doubt::{Doubts, UNKNOWN_AFTER};
+use super::doubt::Doubts;
 use super::lost::{END_WAIT, GONE_FOR_GOOD, Lost};
 use crate::describe::causes::Causes;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
 use crate::scrape::Scrape;
-use crate::state::certainty::{Ending, Reason};
+use crate::state::certainty::{Ending, Reason, UNKNOWN_AFTER};
 use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, SHARED_END_WAIT, is_outdated};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;

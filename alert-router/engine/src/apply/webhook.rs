@@ -89,10 +89,15 @@ impl State {
             !open.contains(alert.fingerprint.as_str()) && policy.drops(&alert.labels)
         };
         let dropped: Vec<&Alert> = alerts.extract_if(.., is_dropped).collect();
-        if !dropped.is_empty() {
+        if let Some(first) = dropped.first() {
+            let reason = if policy.tells_itself(&first.labels) {
+                "the router tells that by itself"
+            } else {
+                "a route drops it"
+            };
             context
                 .log
-                .record(DecisionKind::Unrouted, "a route drops it")
+                .record(DecisionKind::Unrouted, reason)
                 .group(&id)
                 .alerts(merge::keys(dropped.iter().copied()));
         }

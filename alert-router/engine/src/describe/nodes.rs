@@ -26,12 +26,20 @@ pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
         .collect()
 }
 
-/// By how much an alert may fire before the one that says best what is wrong with its node. That
-/// one comes within 14 minutes.
+/// By how much an alert may fire before the one that says best what is wrong. One about a node
+/// comes within 15 minutes.
 pub(crate) fn head_start(alert: &TrackedAlert) -> Duration {
+    let is_for_backups = alert.labels.get("job") == Some("gjallarhorn-exporter-backup");
     let minutes = match alert.labels.get("alertname") {
-        Some("KubeAggregatedAPIDown") => 7,
-        Some("TargetDown" | "KubeDaemonSetNotScheduled" | "KubeNodeDown") => 4,
+        Some("SourceStale") if alert.labels.get("role") == Some("quorum") => 10,
+        Some("KubeAggregatedAPIDown") => 9,
+        Some("TargetDown" | "KubeDaemonSetNotScheduled" | "KubeNodeDown") => 5,
+        // The chart names that pod by its cluster, so it is not known on which node it ran.
+        Some("ExporterDown") if is_for_backups => 5,
+        // These wait as long as the alerts that say more about their app, and may be a scrape
+        // and an evaluation ahead of them.
+        Some("KubeDeploymentReplicasMismatch" | "KubeStatefulSetReplicasMismatch") => 3,
+        Some("KubePodNotReady" | "KubePodCrashLooping") => 2,
         _ => 0,
     };
     Duration::from_secs(60 * minutes)

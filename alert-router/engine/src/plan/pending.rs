@@ -226,7 +226,9 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
 /// The group was resolved before anything was sent about it. What ends during a maintenance is part
 /// of the work.
 fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
-    if group.maintenance_until > group.closed_at && !group.may_have_reached(target) {
+    let ends = group.alerts.iter().map(TrackedAlert::end_reported_at);
+    let ended_at = ends.max().flatten().or(group.closed_at);
+    if group.maintenance_until > ended_at && !group.may_have_reached(target) {
         return None;
     }
     if group.peak_severity == Severity::Info && !group.is_notice() {

@@ -66,8 +66,12 @@ impl Policy {
         matching_routes
     }
 
-    /// Whether a route drops alerts with these labels, and no other sends them to a person.
+    /// Whether alerts with these labels are sent to no person: a route drops them and no other
+    /// sends them, or they repeat what the router tells by itself.
     pub fn drops(&self, labels: &Labels) -> bool {
+        if self.tells_itself(labels) {
+            return true;
+        }
         if !self.routes.can_drop() {
             return false;
         }
@@ -79,6 +83,21 @@ impl Policy {
                 .iter()
                 .flat_map(|route| &route.targets)
                 .all(is_silent)
+    }
+
+    /// Whether these are the labels of a rule about one of this router's targets. The router has
+    /// its own alert for a target that has stopped, and a late message says why it is late.
+    pub(crate) fn tells_itself(&self, labels: &Labels) -> bool {
+        let name = labels.get("alertname").map(String::as_str);
+        if !matches!(name, Some("RouterTargetDown" | "RouterOldestUndelivered")) {
+            return false;
+        }
+        // The alert may be about the partner, whose targets have the same names.
+        if self.partner.is_some() {
+            return false;
+        }
+        let target = labels.get("target");
+        self.targets.keys().any(|own| Some(&own.0) == target)
     }
 }
 

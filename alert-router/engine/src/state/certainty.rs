@@ -3,11 +3,16 @@
 //! An alert without fresh data is in doubt. It counts as firing, and nothing shows that. After some
 //! minutes of doubt it is unknown, which its message says.
 
+use std::time::Duration;
+
 use serde::{Deserialize, Serialize};
 
 pub(crate) use crate::ending::Ending;
 use crate::scrape::Scrape;
 use crate::time::Timestamp;
+
+/// After this much doubt an alert is unknown. A restart of an exporter or a host takes less.
+pub(crate) const UNKNOWN_AFTER: Duration = Duration::from_secs(5 * 60);
 
 /// What is known about an alert besides its status. Most alerts of other rule sets have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,7 +7,7 @@ use std::num::NonZeroU64;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::certainty::Certainty;
+use super::certainty::{Certainty, UNKNOWN_AFTER};
 use crate::names::{AlertKey, AlertRef};
 use crate::policy::Severity;
 use crate::time::Timestamp;
@@ -203,16 +203,23 @@ impl TrackedAlert {
     pub(crate) fn is_inhibited(&self) -> bool {
         match self.inhibition {
             Inhibition::By { .. } => true,
-            Inhibition::Over(until) => !self.firing && self.changed_at < until,
+            Inhibition::Over(until) => self.end_reported_at().is_some_and(|at| at < until),
             Inhibition::None | Inhibition::Possible(_) => false,
         }
     }
 
-    /// From when on it may be announced, as far as other alerts are concerned.
+    /// From when on it may be announced, as far as other alerts and its own end are concerned.
     pub(crate) fn announced_from(&self) -> Timestamp {
-        match self.inhibition {
+        let after_others = match self.inhibition {
             Inhibition::Possible(until) | Inhibition::Over(until) => until,
             Inhibition::None | Inhibition::By { .. } => Timestamp::default(),
+        };
+        match self.end_reported_at() {
+            // Most likely it is over. If nothing confirms that, it is announced as unknown.
+            Some(at) if self.firing && !self.is_unknown() => {
+                after_others.max(at.after(UNKNOWN_AFTER))
+            }
+            _ => after_others,
         }
     }
 

@@ -47,6 +47,20 @@ impl TrackedAlert {
             .is_some_and(|doubt| doubt.reason == Reason::Lost)
     }
 
+    /// When its sender reported its end, by the router's clock. The end of another project's alert
+    /// may be confirmed only minutes later, and it counts as firing until then.
+    pub(crate) fn end_reported_at(&self) -> Option<Timestamp> {
+        let doubt = self.certainty.as_ref().and_then(|known| known.doubt);
+        match doubt {
+            // An alert with evidence is lost only if it has expired, which is no end.
+            Some(doubt) if doubt.reason == Reason::Lost && self.evidence_id().is_none() => {
+                Some(doubt.noticed_at)
+            }
+            _ if self.firing => None,
+            _ => Some(self.changed_at),
+        }
+    }
+
     /// Whether Alertmanager has dropped it, without evidence of its end.
     pub(crate) fn was_dropped(&self) -> bool {
         self.certainty

@@ -4,7 +4,7 @@
 use gjallarhorn_engine::ChainBreak::{
     self, AlertmanagerDown, NoRules, NotForwarded, PrometheusDown,
 };
-use gjallarhorn_engine::{Alert, Policy};
+use gjallarhorn_engine::{Alert, DeliveryId, Event, Policy};
 
 use crate::silence::{after_setup, other_watchdog, our_watchdog, pass, restart};
 use crate::support::*;
@@ -194,4 +194,21 @@ fn the_watchdog_of_another_project_hides_nothing_and_causes_no_second_ring() {
             }
         }
     }
+}
+
+#[test]
+fn the_watchdog_of_a_cluster_does_not_hide_a_break_of_the_monitoring_host() {
+    let mut house = House::new(after_setup());
+    let webhook = Box::new(hook("w", &[our_watchdog(house.world.now)]));
+    house.world.apply(&Event::Received {
+        source: "cluster".to_owned(),
+        delivery: DeliveryId::default(),
+        webhook,
+    });
+    let event = house.world.engine.probed("am", Some(NoRules), false);
+    let event = format!("{event:?}");
+    assert!(
+        event.contains("\"am\"") && !event.contains("cluster"),
+        "{event}"
+    );
 }
