@@ -223,7 +223,8 @@ needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::i
 needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)' AT_ONCE=2
 needs='dist/*_amd64.deb dist/*.oci.tar' step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
-needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_life::/) - test(/^ordinary_life::long::/)' AT_ONCE=3
+needs='dist/*_amd64.deb GJALLARHORN_STACK' step 'ordinary life on a cluster, six seeds of 30 events' tests 'test(/^ordinary_life::cluster::long::/)' AT_ONCE=6
+needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_life::/) - test(/^ordinary_life::(cluster::)?long::/)' AT_ONCE=3
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
 # because each part takes hours.
@@ -240,7 +241,7 @@ step 'the most common troubles' tests 'test(/^troubles::/) - test(/^troubles::(s
 step 'a fortnight of a healthy cluster' tests 'test(/^healthy_cluster::/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
-needs=GJALLARHORN_ADDON_RULES step "sick nodes beside the rules of MicroK8s' addon" tests 'test(/^sick_node::/)'
+needs=GJALLARHORN_STACK step "sick nodes beside the rules of MicroK8s' addon" tests 'test(/^sick_node::/)' AT_ONCE=2
 step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^restarts::upgrade::/)' AT_ONCE=2
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml

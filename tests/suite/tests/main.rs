@@ -23,6 +23,7 @@ mod gaps;
 mod graphs;
 mod guest;
 mod healthy_cluster;
+mod home_cluster;
 mod house;
 mod installed;
 mod journal_gone;

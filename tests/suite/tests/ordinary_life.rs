@@ -10,6 +10,7 @@
     reason = "the events and the messages are the transcript of a run"
 )]
 
+mod cluster;
 mod events;
 mod house;
 mod judge;

@@ -1,8 +1,8 @@
-//! One sick node is one message, with the inhibit rules that ship. `addon` has promtool make the
+//! One sick node is one message, with the inhibit rules that ship. `stack` has promtool make the
 //! alerts; here they are written down.
 
-mod addon;
-mod cluster;
+mod samples;
+mod stack;
 
 use std::ops::Range;
 

@@ -196,8 +196,9 @@ impl Client {
     }
 
     /// Writes a row every 200 ms until it is dropped.
-    pub(super) fn writer(&self, network: &Namespaces) -> Result<Running> {
-        self.command(network, "write").args(&self.nodes).start()
+    pub(super) fn writer(&self, network: &Namespaces, every: &str) -> Result<Running> {
+        let program = self.command(network, "write").args(["--every", every]);
+        program.args(&self.nodes).start()
     }
 
     pub(super) fn answers(&self, network: &Namespaces) -> Result<Vec<Answer>> {

@@ -23,6 +23,9 @@ pub(super) const PORT: u16 = 19001;
 /// The revision of the snap to which `current` links.
 const REVISION: &str = "8596";
 
+/// The size of the key of MicroK8s.
+const BITS: u32 = 4096;
+
 /// Generating a key of 4096 bits takes many seconds on a busy machine.
 const KEY_TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -46,23 +49,32 @@ impl KeyPair {
 
     /// Generates a self-signed certificate like `actions/common/utils.sh` of MicroK8s.
     pub(super) fn new() -> Result<Self> {
-        Self::with_extensions(&[
-            "subjectAltName=DNS:pi-1,IP:127.0.0.1",
-            "basicConstraints=CA:FALSE",
-            "keyUsage=keyEncipherment,dataEncipherment,digitalSignature",
-            "extendedKeyUsage=serverAuth,clientAuth",
-        ])
+        Self::with_bits(BITS)
+    }
+
+    /// The same with a key of another size.
+    pub(super) fn with_bits(bits: u32) -> Result<Self> {
+        Self::with_extensions(
+            bits,
+            &[
+                "subjectAltName=DNS:pi-1,IP:127.0.0.1",
+                "basicConstraints=CA:FALSE",
+                "keyUsage=keyEncipherment,dataEncipherment,digitalSignature",
+                "extendedKeyUsage=serverAuth,clientAuth",
+            ],
+        )
     }
 
     /// Generates a certificate with only its names given, which openssl marks as an authority.
     pub(super) fn authority() -> Result<Self> {
-        Self::with_extensions(&["subjectAltName=DNS:pi-1,IP:127.0.0.1"])
+        Self::with_extensions(BITS, &["subjectAltName=DNS:pi-1,IP:127.0.0.1"])
     }
 
-    fn with_extensions(extensions: &[&str]) -> Result<Self> {
+    fn with_extensions(bits: u32, extensions: &[&str]) -> Result<Self> {
         let folder = temporary()?;
         let (crt, key) = (folder.path().join("crt"), folder.path().join("key"));
-        let options = "req -x509 -newkey rsa:4096 -sha256 -days 3650 -nodes -subj /CN=k8s";
+        let options =
+            format!("req -x509 -newkey rsa:{bits} -sha256 -days 3650 -nodes -subj /CN=k8s");
         let program = Program::new("openssl", "openssl")
             .args(options.split(' '))
             .arg("-keyout")

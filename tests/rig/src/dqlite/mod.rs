@@ -30,6 +30,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use tempfile::TempDir;
 
+use crate::namespaces::Namespaces;
 use crate::place::temporary;
 use crate::process::Running;
 use crate::wait::until;
@@ -39,6 +40,22 @@ use network::Network;
 
 /// On a busy machine an election may need several rounds of three seconds.
 const ELECTION: Duration = Duration::from_secs(60);
+
+/// How often the leader adjusts the roles, and how often something is written.
+#[derive(Clone, Copy, Debug)]
+struct Pace {
+    roles: &'static str,
+    writes: &'static str,
+}
+
+const MICROK8S: Pace = Pace {
+    roles: "30s",
+    writes: "1s",
+};
+const FAST: Pace = Pace {
+    roles: "3s",
+    writes: "200ms",
+};
 
 /// Hosts with a dqlite node each, in one network. Everything ends when this is dropped.
 #[derive(Debug)]
@@ -50,6 +67,7 @@ pub struct Cluster {
     client: Client,
     network: Network,
     key_pair: KeyPair,
+    pace: Pace,
     _folder: TempDir,
 }
 
@@ -61,7 +79,7 @@ impl Cluster {
     /// When the node's program cannot be built, namespaces cannot be created (this needs root), or
     /// a node is not ready in time.
     pub fn start(size: u8) -> Result<Self> {
-        Self::start_with(size, KeyPair::of_cluster()?)
+        Self::start_with(size, KeyPair::of_cluster()?, FAST)
     }
 
     /// The same with a `cluster.crt` that is marked as an authority.
@@ -69,10 +87,19 @@ impl Cluster {
     /// # Errors
     /// Those of [`Cluster::start`].
     pub fn start_with_authority(size: u8) -> Result<Self> {
-        Self::start_with(size, KeyPair::authority()?)
+        Self::start_with(size, KeyPair::authority()?, FAST)
     }
 
-    fn start_with(size: u8, key_pair: KeyPair) -> Result<Self> {
+    /// The same for a test that runs for an hour beside others. It has the pace of MicroK8s, and a
+    /// smaller key, whose handshakes take less CPU.
+    ///
+    /// # Errors
+    /// Those of [`Cluster::start`].
+    pub fn start_for_long(size: u8) -> Result<Self> {
+        Self::start_with(size, KeyPair::with_bits(2048)?, MICROK8S)
+    }
+
+    fn start_with(size: u8, key_pair: KeyPair, pace: Pace) -> Result<Self> {
         let folder = temporary()?;
         let program = client::program()?;
         let network = Network::new()?;
@@ -83,11 +110,13 @@ impl Cluster {
             client,
             network,
             key_pair,
+            pace,
             _folder: folder,
         };
         for number in 1..=size {
             let mut node =
                 Node::create(number, &program, cluster._folder.path(), &cluster.key_pair)?;
+            node.roles_interval = pace.roles;
             cluster.network.add_host(number, node.namespaces())?;
             node.start()?;
             node.ready()?;
@@ -170,7 +199,7 @@ impl Cluster {
     /// When the client cannot run.
     pub fn start_writes(&mut self) -> Result<()> {
         self.stop_writes();
-        self.writer = Some(self.client.writer(self.network.namespaces())?);
+        self.writer = Some(self.client.writer(self.switch(), self.pace.writes)?);
         Ok(())
     }
 
@@ -183,6 +212,20 @@ impl Cluster {
     /// Stops the constant writes.
     pub fn stop_writes(&mut self) {
         self.writer = None;
+    }
+
+    /// The namespaces from which every host can be reached. A [`crate::debian::Debian`] can be
+    /// connected to them too.
+    #[must_use]
+    pub fn switch(&self) -> &Namespaces {
+        self.network.namespaces()
+    }
+
+    /// The lines of `/etc/hosts` that name the hosts.
+    #[must_use]
+    pub fn hosts_file(&self) -> String {
+        let line = |node: &Node| format!("{} {}\n", network::address(node.number()), node.name());
+        self.nodes.iter().map(line).collect()
     }
 
     /// The id of the process that keeps the namespaces open from which every host can be reached.

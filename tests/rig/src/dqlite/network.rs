@@ -32,8 +32,8 @@ impl Network {
         let namespaces = Namespaces::new("network")?;
         let hub = address(HUB);
         namespaces.shell(&format!(
-            "for one in main partition; do ip link add $one type bridge && ip link set $one up || exit; done
-             ip address add {hub}/24 dev main"
+            "for one in lan partition; do ip link add $one type bridge && ip link set $one up || exit; done
+             ip address add {hub}/24 dev lan"
         ))?;
         Ok(Self { namespaces })
     }
@@ -47,7 +47,7 @@ impl Network {
     pub(crate) fn add_host(&self, number: u8, host: &Namespaces) -> Result<()> {
         let pid = host.pid();
         self.namespaces.shell(&format!(
-            "ip link add link{number} type veth peer name eth0 netns {pid} && ip link set link{number} master main up"
+            "ip link add link{number} type veth peer name eth0 netns {pid} && ip link set link{number} master lan up"
         ))?;
         host.shell(&format!(
             "ip address add {}/24 dev eth0 && ip link set eth0 up",
@@ -66,7 +66,7 @@ impl Network {
     /// Connects a host to the first bridge again.
     pub(crate) fn connect(&self, number: u8) -> Result<()> {
         self.namespaces
-            .shell(&format!("ip link set link{number} master main up"))
+            .shell(&format!("ip link set link{number} master lan up"))
             .map(drop)
     }
 

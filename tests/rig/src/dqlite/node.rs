@@ -15,10 +15,6 @@ use crate::namespaces::Namespaces;
 use crate::process::Running;
 use crate::wait::DEFAULT_TIMEOUT;
 
-/// How often the leader adjusts the roles. MicroK8s does it every 30 s, which is too long for a
-/// test.
-const ROLES_INTERVAL: &str = "3s";
-
 /// The file system of the data folder. It is small, so that it can be filled quickly.
 const DISK_OPTIONS: &str = "size=160m";
 
@@ -30,6 +26,8 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 pub struct Node {
     number: u8,
     program: PathBuf,
+    /// How often the leader adjusts the roles.
+    pub(super) roles_interval: &'static str,
     root: PathBuf,
     running: Option<Running>,
     frozen: bool,
@@ -50,6 +48,7 @@ impl Node {
         let node = Self {
             number,
             program: program.to_path_buf(),
+            roles_interval: super::FAST.roles,
             root,
             running: None,
             frozen: false,
@@ -83,7 +82,8 @@ impl Node {
     }
 
     /// The namespaces of its host.
-    pub(super) fn namespaces(&self) -> &Namespaces {
+    #[must_use]
+    pub fn namespaces(&self) -> &Namespaces {
         &self.namespaces
     }
 
@@ -120,7 +120,7 @@ impl Node {
         let program = self.namespaces.program(&self.name(), &self.program).args([
             "serve",
             "--roles-every",
-            ROLES_INTERVAL,
+            self.roles_interval,
         ]);
         self.running = Some(
             program

@@ -10,13 +10,21 @@ pub(super) enum Host {
     Pi,
     /// It is removed and added again.
     Guest,
+    /// Only a cluster has these.
+    Pi4,
+    Pi5,
 }
 
 impl Host {
     pub(super) const ALL: [Host; 4] = [Host::Monitor, Host::Odin, Host::Pi, Host::Guest];
 
     pub(super) fn name(self) -> &'static str {
-        ["pi-1", "odin", "pi-2", "pi-3"][self as usize]
+        ["pi-1", "odin", "pi-2", "pi-3", "pi-4", "pi-5"][self as usize]
+    }
+
+    /// The node of a cluster with this number.
+    pub(super) fn of_node(number: u8) -> Host {
+        [Host::Monitor, Host::Pi, Host::Guest, Host::Pi4, Host::Pi5][usize::from(number) - 1]
     }
 
     pub(super) fn has_pool(self) -> bool {
@@ -32,9 +40,15 @@ pub(super) enum Kind {
     Degraded,
     /// It has lost two: critical.
     NoRedundancy,
-    /// A disk of the monitoring host is full. Its exporter and its node_exporter both see that.
+    /// The system disk is full. The exporter and a node_exporter both see that.
     DiskFull,
     Off,
+    /// A node is drained, and the app with a volume on it cannot start.
+    Drained,
+    /// The kubelite of a node crashes again and again.
+    Crashing,
+    /// The app on a node was killed at its memory limit.
+    AtLimit,
     AlertmanagerDead,
     PrometheusDead,
     /// Prometheus runs without rules.

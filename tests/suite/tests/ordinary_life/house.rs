@@ -61,13 +61,7 @@ impl House {
             debian.shell(&format!(
                 "printf 'search lan\\nnameserver {NETWORK}.1\\n' >/etc/resolv.conf"
             ))?;
-            // Warnings wait during the night, so it is morning where this house stands. The sign of
-            // these zones is reversed.
-            let west = (unix_now() / 3600 + 28) % 24;
-            debian.shell(&format!(
-                "ln -sf /usr/share/zoneinfo/Etc/GMT{:+} /etc/localtime",
-                west.cast_signed() - 12
-            ))?;
+            begin_the_day(&debian)?;
             if host != Host::Monitor {
                 debian.shell(MACHINE)?;
             }
@@ -212,6 +206,7 @@ impl House {
                 format!("echo '{OTHER_RULES}' >/etc/prometheus/other-rules.yaml; {rules}")
             }
             Kind::Off => bail!("a host that is off takes no commands"),
+            Kind::Drained | Kind::Crashing | Kind::AtLimit => bail!("only a cluster has that"),
         };
         self.hosts[fault.host as usize].shell(&command).map(drop)
     }
@@ -265,6 +260,15 @@ impl House {
             .shell(command)
             .unwrap_or_else(|error| format!("{error:#}"))
     }
+}
+
+/// Warnings wait during the night, so it is morning where this host stands.
+pub(super) fn begin_the_day(host: &Debian) -> Result<()> {
+    // The sign of these zones is reversed.
+    let west = (unix_now() / 3600 + 28) % 24;
+    let zone = format!("Etc/GMT{:+}", west.cast_signed() - 12);
+    host.shell(&format!("ln -sf /usr/share/zoneinfo/{zone} /etc/localtime"))
+        .map(drop)
 }
 
 /// The last part of the address of a host.

@@ -20,7 +20,7 @@ impl Period {
     }
 }
 
-/// A time in which a host was not in the network.
+/// A time in which a host was not in the network, or had a maintenance.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Outage {
     pub(super) host: Host,
@@ -32,6 +32,7 @@ pub(super) struct History {
     began: u64,
     faults: Vec<(Fault, Period)>,
     pub(super) outages: Vec<Outage>,
+    pub(super) maintenances: Vec<Outage>,
     notes: Vec<(u64, String)>,
 }
 
@@ -46,8 +47,8 @@ impl Fault {
     /// How long it may stay untold while nothing else is in the way.
     fn allowance(&self) -> u64 {
         match &self.kind {
-            // Its rule waits for ten minutes.
-            Kind::Off => 14 * MINUTE,
+            // Their rules wait for ten minutes.
+            Kind::Off | Kind::Drained | Kind::Crashing => 14 * MINUTE,
             Kind::DiskFull => 9 * MINUTE,
             kind if kind.breaks_chain() => 10 * MINUTE,
             _ => 5 * MINUTE,
@@ -56,18 +57,21 @@ impl Fault {
 
     /// Whether a text is about the thing that has this fault.
     pub(super) fn is_subject_of(&self, text: &str) -> bool {
-        let thing = match &self.kind {
-            Kind::DiskErrors(device) => device,
-            Kind::Degraded | Kind::NoRedundancy => "pool tank",
-            Kind::DiskFull => "disk",
-            Kind::Off => "exporter",
+        let things: &[&str] = match &self.kind {
+            Kind::DiskErrors(device) => &[device],
+            Kind::Degraded | Kind::NoRedundancy => &["pool tank"],
+            Kind::DiskFull => &["system disk", "full disk"],
+            Kind::Off => &["exporter"],
+            Kind::Drained => &["drained"],
+            Kind::Crashing => &["kubelite", "API server"],
+            Kind::AtLimit => &["memory"],
             _ => {
                 return ["alertmanager", "prometheus", "rules"]
                     .iter()
                     .any(|word| text.to_lowercase().contains(word));
             }
         };
-        text.contains(self.host.name()) && text.contains(thing)
+        text.contains(self.host.name()) && things.iter().any(|thing| text.contains(thing))
     }
 
     /// Whether a message tells a person of it. A digest has no room in its line, so its list
@@ -92,6 +96,7 @@ impl History {
             began,
             faults: Vec::new(),
             outages: Vec::new(),
+            maintenances: Vec::new(),
             notes: Vec::new(),
         }
     }
@@ -208,21 +213,16 @@ impl History {
             .iter()
             .filter(|line| line.rang && !self.has_ground(line))
             .collect();
-        let is_first = |line: &Line| {
-            self.faults.iter().any(|(fault, period)| {
-                fault.is_told_by(line)
-                    && self.told_at(fault, *period, line.target, lines) == Some(line.at)
-            })
-        };
-        let needless = rings.iter().filter(|line| !is_first(line)).count();
+        let is_needless = |line: &&&Line| !self.is_first(line, lines);
+        let needless = rings.iter().filter(is_needless).count();
 
-        let mut all = self.notes.clone();
-        all.extend(lines.iter().map(|line| (line.at, describe(line))));
-        all.sort_by_key(|(at, _)| *at);
-        let mut transcript: Vec<String> = all
-            .iter()
-            .map(|(at, text)| format!("{} {text}", self.clock(*at)))
+        let notes = self.notes.iter();
+        let mut all: Vec<(u64, String)> = notes
+            .map(|(at, text)| (*at, format!("{} {text}", self.clock(*at))))
             .collect();
+        all.extend(lines.iter().map(|line| (line.at, self.describe(line))));
+        all.sort_by_key(|(at, _)| *at);
+        let mut transcript: Vec<String> = all.into_iter().map(|(_, text)| text).collect();
         transcript.extend(waits);
         transcript.push(format!(
             "{} events, {} faults: {} untold, {} false ✅, {} rings on Discord, {needless} of them needless, {} messages without a fault",
@@ -241,13 +241,53 @@ impl History {
             mistakes.extend(
                 lines
                     .iter()
-                    .map(|line| format!("{what}: {} {}", self.clock(line.at), describe(line))),
+                    .map(|line| format!("{what}: {}", self.describe(line))),
             );
         }
         Verdict {
             transcript: transcript.join("\n"),
             mistakes,
         }
+    }
+
+    /// The same, and each fault must ring once with one whole line, and not in its maintenance.
+    pub(super) fn judge_strictly(&self, lines: &[Line]) -> Verdict {
+        let mut verdict = self.judge(lines);
+        for line in lines {
+            let mistake = if line.first.contains("told late") {
+                "a first message after the end"
+            } else if !line.rang || !self.has_ground(line) {
+                continue;
+            } else if self.is_in_maintenance(line) {
+                "a ring in a maintenance"
+            } else if !self.is_first(line, lines) {
+                "a second ring"
+            } else if ["…", ", also ", " more alert"]
+                .iter()
+                .any(|part| line.text.contains(part))
+            {
+                "no whole line"
+            } else {
+                continue;
+            };
+            let line = self.describe(line);
+            verdict.mistakes.push(format!("{mistake}: {line}"));
+        }
+        verdict
+    }
+
+    /// Whether it is the first ring about a fault.
+    fn is_first(&self, line: &Line, lines: &[Line]) -> bool {
+        self.faults.iter().any(|(fault, period)| {
+            fault.is_told_by(line)
+                && self.told_at(fault, *period, line.target, lines) == Some(line.at)
+        })
+    }
+
+    fn is_in_maintenance(&self, line: &Line) -> bool {
+        self.maintenances.iter().any(|Outage { host, period }| {
+            (period.from..period.until).contains(&line.at) && line.text.contains(host.name())
+        })
     }
 
     /// The faults that a target did not get in time, and how long the others took.
@@ -264,6 +304,8 @@ impl History {
                         discord.max(mail).saturating_sub(period.from)
                     ));
                 }
+                // It began and ended in a maintenance.
+                _ if self.was_held(fault, *period) => {}
                 _ => untold.push(format!(
                     "untold: {since} {fault:?}, due at {}; Discord and mail: {told:?}",
                     self.clock(due)
@@ -271,6 +313,12 @@ impl History {
             }
         }
         (untold, waits)
+    }
+
+    fn was_held(&self, fault: &Fault, lasted: Period) -> bool {
+        self.maintenances.iter().any(|Outage { host, period }| {
+            *host == fault.host && period.from <= lasted.from && lasted.until <= period.until
+        })
     }
 
     /// A ✅ about a fault that stands, or on the message that told of one. Before it was told, a ✅
@@ -303,15 +351,12 @@ impl History {
         let seconds = at.saturating_sub(self.began);
         format!("[{:02}:{:02}]", seconds / MINUTE, seconds % MINUTE)
     }
-}
 
-fn describe(line: &Line) -> String {
-    format!(
-        "    {:?}{}: {}",
-        line.target,
-        if line.rang { ", rang" } else { "" },
-        line.text
-    )
+    pub(super) fn describe(&self, line: &Line) -> String {
+        let rang = if line.rang { ", rang" } else { "" };
+        let clock = self.clock(line.at);
+        format!("{clock}     {:?}{rang}: {}", line.target, line.text)
+    }
 }
 
 #[test]
