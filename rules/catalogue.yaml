@@ -47,8 +47,8 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>)),"alert_id","/","cluster","node")
+        label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>)),"alert_id","/","cluster","node")
         or(label_replace((gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
   AppDown:
     set: house
@@ -685,7 +685,7 @@ alerts:
         label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
         or
         absent(up{job=~".*gjallarhorn-exporter.*"})
-        or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",<<critical>>}unless((up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)ALERTS{alertname="ExporterDown"}))and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",<<critical>>})and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
       annotations:
         description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
@@ -820,7 +820,7 @@ alerts:
         or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
         or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
         or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
-        or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
+        or(label_replace((gjallarhorn:current{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
         or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
       annotations:
         condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and 100 * gjallarhorn:term:free_part < <<percent_free>>
@@ -999,14 +999,14 @@ alerts:
   KubeNodeDrained:
     set: essential
     file: microk8s
-    host_label: instance
+    host_label: node
     rules:
     - severity: warning
       wait: 720
       observed: |-
-        label_join(group by(instance)(label_replace(kube_node_spec_unschedulable==1,"instance","$1","node","(.+)"))and on(instance)label_replace(last_over_time(kube_pod_info{node!=""}[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})),"instance","$1","node","(.+)")
-        or on(instance)(group by(instance)(label_replace(kube_node_spec_unschedulable==1,"instance","$1","node","(.+)"))and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(instance)(gjallarhorn:held{alertname="KubeNodeDrained"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubeNodeDrained"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubeNodeDrained"}and <<fired>>)),"alert_id","/","instance")
-        or gjallarhorn:current{alertname="KubeNodeDrained"}and on(instance)(label_replace(kube_node_spec_unschedulable,"instance","$1","node","(.+)"))
+        label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
+        or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)(gjallarhorn:held{alertname="KubeNodeDrained"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubeNodeDrained"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubeNodeDrained"}and <<fired>>)),"alert_id","/","node")
+        or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable)
   KubeNodeEvicting:
     set: house
     file: kubernetes
@@ -1127,7 +1127,7 @@ alerts:
       wait: 720
       observed: |-
         label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"}and on(alert_id)(gjallarhorn:alert:open{alertname="NodeNotReady"}and <<fired>>)),"alert_id","/","cluster","node")
+        or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"}and on(alert_id)(gjallarhorn:alert:open{alertname="NodeNotReady"}and <<fired>>)),"alert_id","/","cluster","node")
         or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
   NodeRoleLabelWrong:
     set: essential

@@ -241,6 +241,10 @@ families:
     from: kube-state-metrics
     version: 2.20.0
     labels: {job: any, instance: any, namespace: any, pod: any, node: any}
+  - name: kube_pod_spec_volumes_persistentvolumeclaims_info
+    from: kube-state-metrics
+    version: 2.20.0
+    labels: {job: any, instance: any, namespace: any, pod: any, volume: any, persistentvolumeclaim: any}
   - name: kube_statefulset_replicas
     from: kube-state-metrics
     version: 2.20.0

@@ -1,11 +1,13 @@
 # Which alerts explain which others, in Alertmanager's format. The router has these rules built in: it does not announce an alert by
 # itself while one that explains it fires, and lists it in the message of that one. Without the router, put them into
-# alertmanager.yml. rules/tests/inhibitions.txt is their test.
+# alertmanager.yml. rules/tests/inhibitions.txt is their test. A cause never waits longer than what it explains, or else the two explain
+# each other; rules/tests/waits.txt has the exceptions.
 #
 # An alert explains others on the same host and, where both have one, about the same pool.
 #
 # Only the router knows `__node__` and `__start__` (docs/muting.md). In Alertmanager a rule with `__node__` does nothing, and `__start__`
-# is always equal.
+# is always equal. So of two rules by which alerts explain each other, one has `__node__`: the router lets the first alert keep its
+# message, while Alertmanager would mute both.
 inhibit_rules:
   # A pool that is missing, unavailable or suspended explains everything else about it.
   - source_matchers: [alertname="ZfsPoolMissing"]
@@ -33,13 +35,24 @@ inhibit_rules:
     equal: [instance, pool]
   # Damaged files come from the errors of a disk.
   - source_matchers: [alertname="ZfsDataErrors"]
-    target_matchers: [alertname="ZfsDeviceErrors"]
+    target_matchers: [alertname=~"ZfsDeviceErrors|ZfsErrorsOnMostDisks"]
     equal: [instance, pool]
+  # Errors on most disks have one cause. A pool that is degraded much later is news. `__node__` keeps Alertmanager from hiding that.
+  - source_matchers: [alertname="ZfsErrorsOnMostDisks"]
+    target_matchers: [alertname=~"ZfsDeviceErrors|ZfsDiskSlow|ZfsDiskLagging|SmartCableErrors"]
+    equal: [instance, pool]
+  - source_matchers: [alertname="ZfsErrorsOnMostDisks"]
+    target_matchers: [alertname="ZfsPoolDegraded", __node__!=""]
+    equal: [instance, pool, __start__]
   - source_matchers: [alertname="ZfsPoolFull"]
     target_matchers: [alertname="ZfsPoolFillingUp"]
     equal: [instance, pool]
   - source_matchers: [alertname="ZfsQuotaNearlyFull", persistentvolumeclaim!=""]
-    target_matchers: [alertname="VolumeFull"]
+    target_matchers: [alertname=~"VolumeFull|KubePersistentVolumeFillingUp"]
+    equal: [namespace, persistentvolumeclaim]
+  # A volume that fills up at once has these first.
+  - source_matchers: [alertname=~"VolumeFull|KubePersistentVolumeFillingUp"]
+    target_matchers: [alertname="ZfsQuotaNearlyFull", persistentvolumeclaim!="", __node__!=""]
     equal: [namespace, persistentvolumeclaim]
   # A read-only pool cannot be scrubbed.
   - source_matchers: [alertname="ZfsPoolReadOnly"]
@@ -185,10 +198,24 @@ inhibit_rules:
   - source_matchers: [alertname="ExporterDown"]
     target_matchers: [alertname=~"RoleMissing|Source.*"]
     equal: [instance]
+  # Two exporters of one host.
+  - source_matchers: [alertname="ExporterDown", severity="critical"]
+    target_matchers: [alertname="ExporterDown", severity="warning"]
+    equal: [instance]
+  # Another machine has the host's address, or the host was renamed.
+  - source_matchers: [alertname="RoleMissing", role="zfs"]
+    target_matchers: [alertname="RoleMissing", role="smart"]
+    equal: [instance]
+  - source_matchers: [alertname=~"RoleMissing|NodeHostnameMismatch"]
+    target_matchers: [alertname="HostnameChanged"]
+    equal: [instance]
   - source_matchers: [alertname=~"Source(Blocked|Lost)"]
     target_matchers: [alertname=~"SourceStale|PiSensorLost|PiSamplerStale"]
     equal: [instance, role, source]
-  # The essential alert for what an optional one reported earlier.
+  # The essential and the optional alert about one source.
+  - source_matchers: [alertname="PiSamplerStale"]
+    target_matchers: [alertname="SourceStale", __node__!=""]
+    equal: [instance, role, source]
   - source_matchers: [alertname="SourceStale"]
     target_matchers: [alertname=~"PiSensorLost|PiSamplerStale"]
     equal: [instance, role, source]
@@ -219,9 +246,12 @@ inhibit_rules:
   - source_matchers: [alertname=~"Host(OutOfMemory|MemoryLow)"]
     target_matchers: [alertname="KubeNodeEvicting", condition="MemoryPressure"]
     equal: [instance]
+  - source_matchers: [alertname="KubeNodeEvicting", condition="MemoryPressure"]
+    target_matchers: [alertname="HostMemoryLow", __node__!=""]
+    equal: [instance]
   # The kernel counts it, and Kubernetes has the name of the pod.
   - source_matchers: [alertname="AppOutOfMemory"]
-    target_matchers: [alertname="HostOutOfMemory"]
+    target_matchers: [alertname=~"Host(OutOfMemory|MemoryLimitReached)"]
     equal: [instance]
   - source_matchers: [alertname="ZfsPoolFull"]
     target_matchers: [alertname="MinioFull"]
@@ -275,7 +305,7 @@ inhibit_rules:
   - source_matchers: [alertname="PiUnderVoltage"]
     target_matchers: [alertname="HostRebootLoop"]
     equal: [instance]
-  # A host that is down. It does not explain AppDown: an app that did not start on another node is news, and a node may be down for weeks.
+  # A host that is down.
   - source_matchers: [alertname="ExporterDown"]
     target_matchers: [alertname=~"KubeNodeDown|NodeNotReady|ScrapeFailing"]
     equal: [instance]
@@ -291,12 +321,12 @@ inhibit_rules:
     equal: [cluster]
   # One sick node is one message, whoever reports it. Alerts that are not of this project are those of kube-prometheus-stack.
   - source_matchers: [alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ExporterDown", __node__!=""]
-    target_matchers: [alertname=~"NodeNotReady|KubeNode(Down|NotReady|Unreachable)|ScrapeFailing"]
+    target_matchers: [alertname=~"NodeNotReady|KubeNode(Down|Drained|NotReady|Unreachable)|ScrapeFailing"]
     equal: [__node__]
   - source_matchers: [alertname=~"ApiServerDown|NodeNotReady|KubeNodeDown", __node__!=""]
     target_matchers: [alertname=~"KubeNode(NotReady|Unreachable)"]
     equal: [__node__]
-  - source_matchers:
+  - source_matchers: &sick_node
       - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
       - __node__!=""
     target_matchers:
@@ -318,48 +348,90 @@ inhibit_rules:
   - source_matchers: [alertname=~"ApiServerDown|NodeNotReady", __node__!=""]
     target_matchers: [alertname="KubeNodeDown"]
     equal: [__node__]
-  # These name no node, and fire for as long as any is down.
-  - source_matchers:
-      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+  # The kubelet takes pods again only five minutes after there is space.
+  - source_matchers: [alertname="HostDiskFull", __node__!=""]
+    target_matchers: [alertname="KubeNodeEvicting", condition="DiskPressure"]
+    equal: [__node__]
+  # An app whose volume is on that node. One that could have started on another node names none, and is news.
+  - source_matchers: &node_without_pods
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable|Drained|Evicting)|HostDiskFull"
       - __node__!=""
+    target_matchers: [alertname="AppDown"]
+    equal: [__node__]
+  # These name no node, and fire for as long as any is down.
+  - source_matchers: *sick_node
     target_matchers: [alertname=~"KubeDaemonSet(RolloutStuck|MisScheduled|NotScheduled)|Kube(API|let)InstanceUnreachable"]
     equal: []
-  - source_matchers:
-      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
-      - __node__!=""
+  - source_matchers: *sick_node
     target_matchers:
       - alertname="TargetDown"
-      - job=~"apiserver|kubelet|kube-(proxy|scheduler|controller-manager)|.*(node|gjallarhorn)-exporter"
+      - job=~"apiserver|kubelet|kube-(proxy|scheduler|controller-manager)|.*node-exporter|.*gjallarhorn-exporter(-quorum)?"
     equal: []
   - source_matchers: [alertname="ExporterDown"]
     target_matchers: [alertname="TargetDown"]
     equal: [job]
+  - source_matchers: [alertname="ExporterDown", __node__!=""]
+    target_matchers: [alertname="TargetDown", job=~".*gjallarhorn-exporter(-quorum)?"]
+    equal: []
   # These may be about its pods. One that begins much later has another cause.
-  - source_matchers:
-      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
-      - __node__!=""
+  - source_matchers: *node_without_pods
     target_matchers:
-      - alertname=~"Kube(PodNotReady|(Deployment|StatefulSet)ReplicasMismatch|DeploymentRolloutStuck|PdbNotEnoughHealthyPods|AggregatedAPI.*|ClientErrors|(CPU|Memory)Overcommit)"
+      - alertname=~"Kube(PodNotReady|(Deployment|StatefulSet)ReplicasMismatch|(Deployment|DaemonSet)RolloutStuck|PdbNotEnoughHealthyPods|AggregatedAPI.*|ClientErrors|(CPU|Memory)Overcommit)"
     equal: [__start__]
-  - source_matchers:
-      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
-      - __node__!=""
+  - source_matchers: *node_without_pods
     target_matchers: [alertname="TargetDown", namespace!=""]
     equal: [__start__]
+  # The chart's pod for backups is named by its cluster.
+  - source_matchers: *sick_node
+    target_matchers: [alertname=~"ExporterDown|TargetDown", job="gjallarhorn-exporter-backup"]
+    equal: [__start__]
   # A target that is named by its address may be on that node.
-  - source_matchers:
-      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
-      - __node__!=""
+  - source_matchers: *sick_node
     target_matchers: [alertname="ScrapeFailing", 'instance=~"[0-9.]+:[0-9]+"']
     equal: [__start__]
   # What needs the API of Kubernetes.
   - source_matchers: [alertname=~"KubernetesDown|QuorumLost|StoreFrozen"]
     target_matchers:
-      - alertname=~"Kube(API.*|AggregatedAPI.*|ClientErrors|letDown|SchedulerDown|ControllerManagerDown|StateMetrics(List|Watch)Errors)|Prometheus(Operator.*Errors|KubernetesListWatchFailures)"
+      - alertname=~"Kube(API.*|AggregatedAPI.*|ClientErrors|let(Down|InstanceUnreachable)|SchedulerDown|ControllerManagerDown|StateMetrics(List|Watch)Errors)|Prometheus(Operator.*Errors|KubernetesListWatchFailures)"
     equal: [__start__]
   - source_matchers: [alertname=~"KubernetesDown|QuorumLost|StoreFrozen"]
-    target_matchers: [alertname=~"TargetDown|ScrapeFailing", job=~"apiserver|kube.*|.*(node|gjallarhorn)-exporter"]
+    target_matchers: [alertname=~"TargetDown|ScrapeFailing", job=~"apiserver|kube.*|.*node-exporter|.*gjallarhorn-exporter.*"]
     equal: [__start__]
   - source_matchers: [alertname="KubernetesDown"]
     target_matchers: [alertname="CertExpiring", file="server.crt"]
     equal: [cluster]
+  # The stack's alerts about the same as one of ours. The one that waits less lists the other.
+  - source_matchers: [alertname="HostDiskFull"]
+    target_matchers: [alertname=~"NodeFilesystem(AlmostOutOfSpace|SpaceFillingUp)"]
+    equal: [instance, device]
+  - source_matchers: [alertname=~"NodeFilesystem(AlmostOutOfSpace|SpaceFillingUp)"]
+    target_matchers: [alertname="HostDiskFilling"]
+    equal: [instance, device]
+  - source_matchers: [alertname="HostDiskFilling"]
+    target_matchers: [alertname=~"NodeFilesystem(AlmostOutOfSpace|SpaceFillingUp)", __node__!=""]
+    equal: [instance, device]
+  - source_matchers: [alertname="HostInodesLow"]
+    target_matchers: [alertname=~"NodeFilesystem(AlmostOutOfFiles|FilesFillingUp)"]
+    equal: [instance, device]
+  - source_matchers: [alertname="NodeClockNotSynchronising"]
+    target_matchers: [alertname="HostClockNotSynced"]
+    equal: [instance]
+  - source_matchers: [alertname="NodeSystemdServiceFailed"]
+    target_matchers: [alertname="HostUnitFailed"]
+    equal: [instance, name]
+  - source_matchers: [alertname="KubePersistentVolumeFillingUp", severity="critical"]
+    target_matchers: [alertname="VolumeFull"]
+    equal: [namespace, persistentvolumeclaim]
+  - source_matchers: [alertname="VolumeFull"]
+    target_matchers: [alertname="KubePersistentVolumeFillingUp", severity="warning"]
+    equal: [namespace, persistentvolumeclaim]
+  # One app that does not run is one message. These alerts have different labels for its name, so its namespace must do.
+  - source_matchers: [alertname="AppDown"]
+    target_matchers: [alertname=~"KubePod(CrashLooping|NotReady)"]
+    equal: [namespace, __start__]
+  - source_matchers: [alertname="KubePodCrashLooping"]
+    target_matchers: [alertname="KubePodNotReady"]
+    equal: [namespace, pod]
+  - source_matchers: [alertname=~"AppDown|AppUpdateFailed|KubePod(CrashLooping|NotReady)"]
+    target_matchers: [alertname=~"Kube((Deployment|StatefulSet)ReplicasMismatch|DeploymentRolloutStuck)"]
+    equal: [namespace, __start__]

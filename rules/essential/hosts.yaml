@@ -46,7 +46,7 @@ groups:
       or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
       or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
       or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
+      or(label_replace(gjallarhorn:current{alertname="HostDiskFull"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
       or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts

@@ -38,7 +38,7 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+      label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
       or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
       or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
     labels:
@@ -47,12 +47,21 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+      label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
       or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
       or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: NodeNotReady
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
+      or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"} >= 720,"alert_id","/","node")
+      or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable)
+    labels:
+      alert_group: gjallarhorn-microk8s
+      alertname: KubeNodeDrained
       severity: warning
   - record: gjallarhorn:check
     expr: |-
@@ -90,7 +99,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
+      or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
     labels:
       alert_group: gjallarhorn-microk8s
       alert_state: removed
@@ -176,8 +185,8 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
       runbook_url: /runbooks/ApiServerDown
       summary: |-
-        {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
-        {{- else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+        {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
+        {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
   - alert: NodeNotReady
     expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted >= 720
     labels:
@@ -192,6 +201,20 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
       runbook_url: /runbooks/NodeNotReady
       summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do not run. Check kubelite and containerd there'
+  - alert: KubeNodeDrained
+    expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"} and gjallarhorn:alert:lasted >= 720
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
+      condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
+      description: The node takes no pods. A pod whose volume is on this node cannot start on another one.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{$labels.instance}}: drained node alert cleared'
+      runbook_url: /runbooks/KubeNodeDrained
+      summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{$labels.instance}}'
   - alert: UpgradeUnfinished
     expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted >= 86400
     labels:

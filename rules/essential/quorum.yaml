@@ -123,8 +123,8 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))> 1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-      or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
-      or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
+      or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 600,"alert_id","/","job","instance","cluster")
+      or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: VoterLagging
@@ -356,7 +356,7 @@ groups:
         {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) -}}
         {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
   - alert: VoterLagging
-    expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''

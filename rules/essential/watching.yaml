@@ -30,7 +30,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)
-      (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(job,instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
+      (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
       or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
     labels:
@@ -39,7 +39,7 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)
+      label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)
       gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)
       label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
       or
@@ -53,7 +53,8 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)
-      gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
+      gjallarhorn_role_active==0
+      or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")
       or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
     labels:
       alert_group: gjallarhorn-watching
@@ -62,11 +63,21 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)
-      gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
+      gjallarhorn_role_active==0
+      or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])> sum_over_time(gjallarhorn_role_active[30m]))
+      or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"} < 86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"} >= 240,"alert_id","/","job","instance","role")
       or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
     labels:
       alert_group: gjallarhorn-watching
       alertname: RoleMissing
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")
+      or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: HostnameChanged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
@@ -129,7 +140,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"ExporterDown"}and on()up
-      or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
+      or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
     labels:
       alert_group: gjallarhorn-watching
       alert_state: removed
@@ -218,21 +229,25 @@ groups:
         {{if $labels.instance -}}
         {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml{{end}}
   - alert: RoleMissing
-    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted >= 240
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
-      action: 'Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.'
+      action: |-
+        {{if $value}}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+        {{- else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
       condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
       description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
       runbook_url: /runbooks/RoleMissing
-      summary: '{{stripPort $labels.instance}}: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs'
+      summary: |-
+        {{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
+        {{- else}}answers without ZFS, its pools are not monitored. Is another machine at its address?{{end}}
   - alert: RoleMissing
-    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted >= 240
     labels:
       alert_group: ''
       alert_id: ''
@@ -245,6 +260,20 @@ groups:
       over: '{{stripPort $labels.instance}}: missing {{$labels.role}} role alert cleared'
       runbook_url: /runbooks/RoleMissing
       summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}} role any more. Run gjallarhorn-exporter discover'
+  - alert: HostnameChanged
+    expr: gjallarhorn:alert:value{alertname="HostnameChanged"} and gjallarhorn:alert:lasted >= 1200
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: If you have renamed the host, do nothing. Otherwise give {{stripPort $labels.instance}} its address back, and reserve it in your DHCP server.
+      condition: host_name_info unless topk by (job, instance) (1, count_over_time(host_name_info[1d]))
+      description: If this is another machine, its faults are reported as those of {{stripPort $labels.instance}}, which is not monitored.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostnameChanged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{stripPort $labels.instance}}: changed hostname alert cleared'
+      runbook_url: /runbooks/HostnameChanged
+      summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}} answers at its address now. Check that address'
   - alert: SourceBlocked
     expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and gjallarhorn:alert:lasted >= 60
     labels:

@@ -31,7 +31,7 @@ groups:
     expr: |-
       label_join(max by(cluster)(quorum_members_online{role="standby"})> 0 and on(cluster)
       max by(cluster)(quorum_voters_online) < 3
-      or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}and on(cluster)max by(cluster)(quorum_voters_online) < 3)and on(cluster)gjallarhorn:held{alertname="VoterNotPromoted"} >= 180,"alert_id","/","cluster")
+      or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}and on(cluster)max by(cluster)(quorum_voters_online) < 3)and on(cluster)gjallarhorn:held{alertname="VoterNotPromoted"} >= 900,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="VoterNotPromoted"}and on(cluster)(quorum_voters_online and on(cluster)quorum_members_online)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -205,7 +205,7 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum-optional
   - alert: VoterNotPromoted
-    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted >= 180
+    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -317,7 +317,7 @@ groups:
       runbook_url: /runbooks/CertMismatch
       summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates and reject each other. Copy one to all'
   - alert: StoreDiskLow
-    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''

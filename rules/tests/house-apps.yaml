@@ -31,6 +31,39 @@ tests:
                 description: "None of its pods is ready, so nobody can use it."
                 condition: 'kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0'
                 runbook_url: "/runbooks/AppDown"
+              nodes: ""
+
+  - name: an app names the node of its volume only while that node takes no pods
+    interval: 1m
+    input_series:
+      - {series: 'kube_deployment_status_replicas_available{job="kube-state-metrics",instance="10.1.65.7:8080",namespace="web",deployment="cloud"}', values: 0x60}
+      - {series: 'kube_deployment_spec_replicas{job="kube-state-metrics",instance="10.1.65.7:8080",namespace="web",deployment="cloud"}', values: 1x60}
+      - {series: 'kube_pod_info{job="kube-state-metrics",instance="10.1.65.7:8080",namespace="web",pod="cloud-7d9c5b8f6b-x2x4v",node="odin"}', values: 1x2 stale}
+      - {series: 'kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics",instance="10.1.65.7:8080",namespace="web",pod="cloud-7d9c5b8f6b-x2x4v",persistentvolumeclaim="cloud"}', values: 1x2 stale}
+      # Another app, whose name begins alike.
+      - {series: 'kube_pod_info{job="kube-state-metrics",instance="10.1.65.7:8080",namespace="web",pod="cloud-db-0",node="pi-2"}', values: 1x60}
+      - {series: 'kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics",instance="10.1.65.7:8080",namespace="web",pod="cloud-db-0",persistentvolumeclaim="db"}', values: 1x60}
+      - {series: 'kube_node_spec_unschedulable{job="kube-state-metrics",instance="10.1.65.7:8080",node="odin"}', values: 1x20 0x40}
+      - {series: 'kube_node_spec_unschedulable{job="kube-state-metrics",instance="10.1.65.7:8080",node="pi-2"}', values: 1x60}
+    alert_rule_test:
+      - alertname: AppDown
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {app: cloud, namespace: web, severity: warning}
+            exp_annotations:
+              <<: *app_down
+              evidence: "fault 1200 1200 AppDown/warning/web/cloud\ninterval 60"
+              summary: "web/cloud: has been down for 15 min. Run kubectl -n web get pods"
+              nodes: odin
+      - alertname: AppDown
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {app: cloud, namespace: web, severity: warning}
+            exp_annotations:
+              <<: *app_down
+              evidence: "fault 2400 2400 AppDown/warning/web/cloud\ninterval 60"
+              summary: "web/cloud: has been down for 15 min. Run kubectl -n web get pods"
+              nodes: ""
 
   - name: a database and a service on every node are down
     interval: 1m
@@ -56,6 +89,7 @@ tests:
                 description: "None of its pods is ready, so nobody can use it."
                 condition: 'kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0'
                 runbook_url: "/runbooks/AppDown"
+                nodes: ""
           - exp_labels: {app: speaker, namespace: kube-system, severity: warning}
             exp_annotations:
               evidence: "fault 1200 1200 AppDown/warning/kube-system/speaker\ninterval 60"
@@ -68,6 +102,7 @@ tests:
                 description: "None of its pods is ready, so nobody can use it."
                 condition: 'kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0'
                 runbook_url: "/runbooks/AppDown"
+                nodes: ""
 
   - name: kube-state-metrics moves, and the alert about an app stays the same
     interval: 1m

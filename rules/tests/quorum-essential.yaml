@@ -273,69 +273,69 @@ tests:
     interval: 15s
     input_series:
       - series: quorum_failures_tolerable{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 0x40
+        values: 0x60
       - series: quorum_failures_tolerable{job="gjallarhorn-exporter",instance="pi-2",cluster="microk8s",backend="dqlite"}
-        values: 0x40
+        values: 0x60
       - series: quorum_failures_tolerable{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 0x40
+        values: 0x60
       - series: quorum_voters{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 3x40
+        values: 3x60
       - series: quorum_voters{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 3x40
+        values: 3x60
       - series: quorum_voters_online{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 3x40
+        values: 3x60
       - series: quorum_voters_online{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 3x40
+        values: 3x60
       - series: quorum_voters_effective{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 2x40
+        values: 2x60
       - series: quorum_voters_effective{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 2x40
+        values: 2x60
       - series: quorum_store_writable{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 1x40
+        values: 1x60
       - series: quorum_store_writable{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 1x40
+        values: 1x60
       - series: quorum_store_writable{job="gjallarhorn-exporter",instance="pi-2",cluster="microk8s",backend="dqlite"}
-        values: 1x3 0x36
+        values: 1x3 0x56
       - series: quorum_store_free_bytes{job="gjallarhorn-exporter",instance="pi-2",cluster="microk8s",backend="dqlite"}
-        values: 4096x40
+        values: 4096x60
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 1000+5x40
+        values: 1000+5x60
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 1000+5x40
+        values: 1000+5x60
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-2",cluster="microk8s",backend="dqlite"}
-        values: 993x40
+        values: 993x60
       - series: quorum_leader_confirmed{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 1x40
+        values: 1x60
       - series: quorum_leader_confirmed{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 1x40
+        values: 1x60
       - series: quorum_margin{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 0x40
+        values: 0x60
       - series: quorum_margin{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 0x40
+        values: 0x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-1",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="1",address="10.0.0.2:19001",node="pi-2",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="2",address="10.0.0.3:19001",node="pi-3",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-1",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="1",address="10.0.0.2:19001",node="pi-2",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="2",address="10.0.0.3:19001",node="pi-3",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_peer_up{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",peer="10.0.0.2:19001",node="pi-2"}
-        values: 1x40
+        values: 1x60
       - series: quorum_peer_up{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",peer="10.0.0.2:19001",node="pi-2"}
-        values: 1x40
+        values: 1x60
     alert_rule_test:
-      - {alertname: VoterLagging, eval_time: 5m45s, exp_alerts: []}
+      - {alertname: VoterLagging, eval_time: 10m45s, exp_alerts: []}
       - alertname: VoterLagging
-        eval_time: 6m
+        eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, node: pi-2}
             exp_annotations:
-              evidence: "fault 360 360 VoterLagging/warning/gjallarhorn-exporter/pi-2/microk8s\ninterval 15"
+              evidence: "fault 660 660 VoterLagging/warning/gjallarhorn-exporter/pi-2/microk8s\ninterval 15"
               summary: "microk8s: voter pi-2 cannot write (4kiB free), it counts as down. Free up disk space there"
               over: "microk8s: voter pi-2, disk alert cleared"
               action: >-
@@ -368,40 +368,40 @@ tests:
     interval: 15s
     input_series:
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 5000+5x40
+        values: 5000+5x60
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
-        values: 5000+5x40
+        values: 5000+5x60
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-2",cluster="microk8s",backend="dqlite"}
-        values: 3000x40
+        values: 3000x60
       - series: quorum_raft_last_index{job="gjallarhorn-exporter",instance="pi-4",cluster="microk8s",backend="dqlite"}
-        values: 12x40
+        values: 12x60
       - series: quorum_store_writable{job="gjallarhorn-exporter",instance="pi-4",cluster="microk8s",backend="dqlite"}
-        values: 0x40
+        values: 0x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-1",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="1",address="10.0.0.2:19001",node="pi-2",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="2",address="10.0.0.3:19001",node="pi-3",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-1",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="1",address="10.0.0.2:19001",node="pi-2",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="2",address="10.0.0.3:19001",node="pi-3",role="voter"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-4",role="spare"}
-        values: 1x40
+        values: 1x60
       - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite",member="0",address="10.0.0.1:19001",node="pi-4",role="spare"}
-        values: 1x40
+        values: 1x60
     alert_rule_test:
-      - {alertname: VoterLagging, eval_time: 4m45s, exp_alerts: []}
+      - {alertname: VoterLagging, eval_time: 9m45s, exp_alerts: []}
       - alertname: VoterLagging
-        eval_time: 6m
+        eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, node: pi-2}
             exp_annotations:
-              evidence: "fault 360 360 VoterLagging/warning/gjallarhorn-exporter/pi-2/microk8s\ninterval 15"
-              summary: "microk8s: voter pi-2 is 2120 log entries behind, it counts as down. Check its disk"
+              evidence: "fault 660 660 VoterLagging/warning/gjallarhorn-exporter/pi-2/microk8s\ninterval 15"
+              summary: "microk8s: voter pi-2 is 2220 log entries behind, it counts as down. Check its disk"
               over: "microk8s: voter pi-2, disk alert cleared"
               action: >-
                 On pi-2: `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any

@@ -9,19 +9,19 @@ tests:
       - series: quorum_members_online{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",role="standby"}
         values: 1x20
       - series: quorum_voters_online{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite"}
-        values: 2x10 3x10
+        values: 2x17 3x3
       - series: quorum_members_online{job="gjallarhorn-exporter",instance="a1",cluster="asgard",backend="dqlite",role="standby"}
         values: 1x20
       - series: quorum_voters_online{job="gjallarhorn-exporter",instance="a1",cluster="asgard",backend="dqlite"}
         values: 3x3 2 3x17
     alert_rule_test:
-      - {alertname: VoterNotPromoted, eval_time: 2m, exp_alerts: []}
+      - {alertname: VoterNotPromoted, eval_time: 14m, exp_alerts: []}
       - alertname: VoterNotPromoted
-        eval_time: 6m
+        eval_time: 16m
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
-              evidence: "fault 360 360 VoterNotPromoted/warning/microk8s\ninterval 60"
+              evidence: "fault 960 960 VoterNotPromoted/warning/microk8s\ninterval 60"
               summary: "microk8s: fewer than 3 voters, 1 standby is not promoted. Check the leader's log"
               over: "microk8s: standby not promoted alert cleared"
               action: >-
@@ -31,7 +31,7 @@ tests:
                 The leader should replace a failed voter with a standby within half a minute, and has not done so.
               condition: 'max by (cluster) (quorum_members_online{role="standby"}) > 0 and on (cluster) max by (cluster) (quorum_voters_online) < 3'
               runbook_url: /runbooks/VoterNotPromoted
-      - {alertname: VoterNotPromoted, eval_time: 15m, exp_alerts: []}
+      - {alertname: VoterNotPromoted, eval_time: 20m, exp_alerts: []}
 
   - name: five elections, and two
     interval: 1m
@@ -255,13 +255,13 @@ tests:
       - series: quorum_store_size_bytes{job="gjallarhorn-exporter",instance="pi-3",cluster="microk8s",backend="dqlite"}
         values: 100000000000x20
     alert_rule_test:
-      - {alertname: StoreDiskLow, eval_time: 4m, exp_alerts: []}
+      - {alertname: StoreDiskLow, eval_time: 9m, exp_alerts: []}
       - alertname: StoreDiskLow
-        eval_time: 6m
+        eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite}
             exp_annotations:
-              evidence: "fault 360 360 StoreDiskLow/warning/gjallarhorn-exporter/pi-1\ninterval 60"
+              evidence: "fault 660 660 StoreDiskLow/warning/gjallarhorn-exporter/pi-1\ninterval 60"
               summary: "pi-1: 190.7MiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-1: datastore disk space alert cleared"
               action: >-
@@ -272,7 +272,7 @@ tests:
               runbook_url: /runbooks/StoreDiskLow
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite}
             exp_annotations:
-              evidence: "fault 360 360 StoreDiskLow/warning/gjallarhorn-exporter/pi-2\ninterval 60"
+              evidence: "fault 660 660 StoreDiskLow/warning/gjallarhorn-exporter/pi-2\ninterval 60"
               summary: "pi-2: 3.725GiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-2: datastore disk space alert cleared"
               action: >-

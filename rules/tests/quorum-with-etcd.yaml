@@ -136,14 +136,14 @@ tests:
     input_series:
       - {series: 'quorum_view_authority{job="e",cluster="k3s",backend="etcd",instance="pi-1",source="leader"}', values: 1x30}
       - {series: 'quorum_raft_last_index{job="e",cluster="k3s",backend="etcd",instance="pi-1"}', values: 9000+60x30}
-      - {series: 'quorum_raft_last_index{job="e",cluster="k3s",backend="etcd",instance="pi-2"}', values: 0x10 9660+60x19}
+      - {series: 'quorum_raft_last_index{job="e",cluster="k3s",backend="etcd",instance="pi-2"}', values: 0x15 9960+60x14}
       - {series: 'quorum_raft_last_index{job="e",cluster="k3s",backend="etcd",instance="pi-4"}', values: 0x30}
       - {series: 'quorum_own_member_info{job="e",cluster="k3s",backend="etcd",instance="pi-4",node="pi-4",role="learner"}', values: 1x30}
     promql_expr_test:
       - expr: group by (alertname, instance) (ALERTS{alertstate="firing"})
-        eval_time: 9m
+        eval_time: 14m
         exp_samples: [{labels: '{alertname="VoterLagging",instance="pi-2"}', value: 1}]
-      - {expr: ALERTS, eval_time: 20m, exp_samples: []}
+      - {expr: ALERTS, eval_time: 25m, exp_samples: []}
 
   - name: MicroK8s without the addon and with a worker
     interval: 1m

@@ -52,7 +52,7 @@ tests:
               condition: 'up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})'
               runbook_url: /runbooks/ExporterDown
 
-  - name: a role that is gone fires after ten minutes; one that was never there does not
+  - name: a role that is gone fires after four minutes; one that was never there does not
     interval: 15s
     input_series:
       - series: gjallarhorn_role_expected{job="gjallarhorn-exporter",instance="pi-2",role="quorum"}
@@ -70,13 +70,13 @@ tests:
       - series: gjallarhorn_role_expected{job="gjallarhorn-exporter",instance="loki",role="zfs"}
         values: 1x80
     alert_rule_test:
-      - {alertname: RoleMissing, eval_time: 10m45s, exp_alerts: []}
+      - {alertname: RoleMissing, eval_time: 4m45s, exp_alerts: []}
       - alertname: RoleMissing
-        eval_time: 11m
+        eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, role: zfs}
             exp_annotations:
-              evidence: "fault 660 660 RoleMissing/critical/gjallarhorn-exporter/odin/zfs\ninterval 15"
+              evidence: "fault 300 300 RoleMissing/critical/gjallarhorn-exporter/odin/zfs\ninterval 15"
               summary: "odin: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs"
               over: "odin: missing ZFS alert cleared"
               action: >-
@@ -87,7 +87,7 @@ tests:
               runbook_url: /runbooks/RoleMissing
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: quorum}
             exp_annotations:
-              evidence: "fault 660 660 RoleMissing/warning/gjallarhorn-exporter/pi-2/quorum\ninterval 15"
+              evidence: "fault 300 300 RoleMissing/warning/gjallarhorn-exporter/pi-2/quorum\ninterval 15"
               summary: "pi-2: nothing found for the quorum role any more. Run gjallarhorn-exporter discover"
               over: "pi-2: missing quorum role alert cleared"
               action: "See what the exporter looks for: `gjallarhorn-exporter discover`."

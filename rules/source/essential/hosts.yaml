@@ -52,6 +52,8 @@ groups:
           limits: {gibibytes: 0.1 to 1000 GiB left, percent_free: 1 to 50 % left}
           hint: It fires if both are reached
         for: 5m
+        # Alertmanager mutes the stack's alerts about this disk only until this one ends, so they must end first.
+        clears_after: 1m
         expr: |-
           min by (job, instance, device) (
             ${system_space} / 2^30

@@ -22,7 +22,22 @@ groups:
       # In a text: whether an API server of the cluster, or that of the alert's node, presents an expired certificate.
       expired: query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)
       expired_here: query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)
-      not_ready: label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+      # A kubelite that keeps crashing is ready for a moment each time. From its third crash on, those moments do not count.
+      api_servers: max by (cluster, node) (quorum_api_server_ready)
+      crashes: changes((${api_servers})[15m:30s]) >= 5
+      api_down: |-
+        label_replace(${api_servers} == 0 or min_over_time((${api_servers})[3m:30s]) == 0 and ${crashes}, "instance", "$1", "node", "(.+)")
+      # The same for a Node, from its second crash on, because its alert waits longer.
+      nodes: max by (cluster, node) (quorum_kubernetes_node_ready)
+      not_ready: |-
+        label_replace(
+          ${nodes} == 0 or min_over_time((${nodes})[3m:30s]) == 0 and changes((${nodes})[15m:30s]) >= 3,
+          "instance", "$1", "node", "(.+)"
+        )
+      cordoned: label_replace(max by (node) (kube_node_spec_unschedulable) == 1, "instance", "$1", "node", "(.+)")
+      claims: kube_pod_spec_volumes_persistentvolumeclaims_info
+      # Those of the pods that have no node.
+      waiting_claims: (${claims} and on (namespace, pod) kube_pod_info{node=""})
       # In a text: the nodes with an older version than another one.
       behind: >-
         query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"
@@ -69,11 +84,12 @@ groups:
         for: 5m
         clears_after: 30s
         expr: |-
-          label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
-          and on (cluster) quorum_api_server_ready == 1
+          ${api_down}
+          # The only one of a small cluster may keep crashing too.
+          and on (cluster) max_over_time(quorum_api_server_ready[3m]) == 1
           unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
         condition: max by (node) (quorum_api_server_ready) == 0
-        while: label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
+        while: label_replace(${api_servers} == 0, "instance", "$1", "node", "(.+)")
         identity: [cluster, node]
         healthy: quorum_api_server_ready
         removed: |-
@@ -84,7 +100,8 @@ groups:
         annotations:
           summary: >-
             {{ $labels.cluster }}: Kubernetes
-            {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}${fault}{{ end }}{{ else }}is not ready{{ end }}
+            {{ if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node) }}keeps crashing{{ else -}}
+            {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}${fault}{{ end }}{{ else }}is not ready{{ end }}{{ end }}
             on {{ $labels.node }}{{ if ${expired_here} }}, server.crt has expired. Renew it{{ else }}. Read the log of kubelite there, upgrade no other node{{ end }}
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared
@@ -105,7 +122,7 @@ groups:
           unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
           unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
         condition: quorum_kubernetes_node_ready == 0
-        while: ${not_ready}
+        while: label_replace(${nodes} == 0, "instance", "$1", "node", "(.+)")
         identity: [cluster, node]
         healthy: quorum_kubernetes_node_ready
         removed: ${node_removed}
@@ -122,6 +139,33 @@ groups:
           description: >-
             Kubernetes starts its pods on other nodes, except those with a volume on this one.
           runbook_url: /runbooks/NodeNotReady
+
+      - alert: KubeNodeDrained
+        # Needs kube-state-metrics. A drained node is no fault until a pod waits for it. As long as NodeNotReady, for the same reasons.
+        for: 12m
+        expr: |-
+          ${cordoned}
+          and on (node) (
+            last_over_time(kube_pod_info[1h])
+            and on (namespace, pod) (last_over_time(${claims}[1h]) and on (namespace, persistentvolumeclaim) ${waiting_claims})
+          )
+        condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
+        while: ${cordoned} and on () ${waiting_claims}
+        identity: [node]
+        healthy: kube_node_spec_unschedulable
+        removed: on () kube_node_spec_unschedulable
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.instance }}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{ $labels.instance }}
+          over: >-
+            {{ $labels.instance }}: drained node alert cleared
+          action: >-
+            When your work on the node is done: `kubectl uncordon {{ $labels.instance }}`.
+          description: >-
+            The node takes no pods. A pod whose volume is on this node cannot start on another one.
+          runbook_url: /runbooks/KubeNodeDrained
 
       - alert: UpgradeUnfinished
         for: 24h

@@ -3,8 +3,7 @@
 # How these rules are made:
 # - Every exporter reports what its own node sees. If one of them still sees a quorum, there is one (`max by (cluster)`): a node
 #   that is cut off sees none while the cluster works.
-# - A reboot of one voter is a warning after five minutes and critical after ten. An election takes up to ten seconds and a
-#   promotion up to thirty more.
+# - A reboot of one voter takes less than ten minutes. An election takes up to ten seconds and a promotion up to thirty more.
 # - VoterDown, VoterLagging and HaStatusLies wait equally long: when they have one cause they fire in the same evaluation, and
 #   rules/inhibitions.yaml keeps only the one that names the node.
 # - `clears_after`: a cluster in trouble may look well for the seconds between two elections.
@@ -422,7 +421,7 @@ groups:
         # is behind, -1 if it cannot write at all.
         numbers: {entries: 1024}
         settings: {threshold: entries, limits: {entries: 100 to 1000000 entries behind}}
-        for: 5m
+        for: 10m
         clears_after: 30s
         expr: |-
           label_replace(

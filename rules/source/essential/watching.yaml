@@ -13,6 +13,15 @@ groups:
   - name: gjallarhorn-watching
     terms:
       exporters: up{job=~".*gjallarhorn-exporter.*"}
+      # The chart's pods for the quorum and for backups, on a host whose own exporter is down too. One host is one alert.
+      second_exporters: (up{job=~".*gjallarhorn-exporter-(quorum|backup)"} and on (instance) up{job=~".*gjallarhorn-exporter"} == 0)
+      had_zfs: last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
+      # The target answers, and no exporter of its host knows of this role.
+      answers_without_role: |-
+        and on (job, instance) gjallarhorn_build_info
+        unless on (instance, role) gjallarhorn_role_expected == 1
+      # Of the hostnames behind a target, the one that it has had for the longest time within a day.
+      usual_name: topk by (job, instance) (1, count_over_time(host_name_info[1d]))
       role_forgotten: |-
         on (job, instance) gjallarhorn_role_expected
         unless on (job, instance, role) gjallarhorn_role_expected == 1
@@ -38,8 +47,8 @@ groups:
           ${exporters} == 0
           and on (job, instance)
           (
-            last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
-            or on (job, instance)
+            ${had_zfs}
+            or on (instance)
             (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
           )
         condition: ${exporters} == 0
@@ -74,6 +83,7 @@ groups:
         for: 10m
         expr: |-
           ${exporters} == 0
+          unless ${second_exporters}
           unless on (job, instance)
           gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
           unless on (instance)
@@ -96,12 +106,21 @@ groups:
         annotations: *exporter_down
 
       - alert: RoleMissing
-        # Ten minutes: after a boot the module may load late.
-        for: 10m
+        # After a boot the module may load late. ZfsPoolMissing and SourceStale, which this explains, wait a minute longer. The value
+        # is 0 if only Prometheus remembers the pools: another machine has the address, or the exporter has lost its state.
+        for: 4m
         expr: |-
           gjallarhorn_role_expected{role="zfs"} == 1
           and on (job, instance, role)
           gjallarhorn_role_active == 0
+          or on (job, instance, role) (
+            label_replace(0 * max without (pool) (
+              last_over_time(zfs_pool_imported[1d]) == 1
+              unless on (job, instance, pool) last_over_time(zfs_pool_removed_timestamp_seconds[1d])
+            ), "role", "zfs", "", "")
+            ${answers_without_role}
+          )
+        condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
         identity: [job, instance, role]
         healthy: gjallarhorn_role_active == 1
         removed: ${role_forgotten}
@@ -109,22 +128,37 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
+            {{ stripPort $labels.instance }}:
+            {{ if $value }}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
+            {{- else }}answers without ZFS, its pools are not monitored. Is another machine at its address?{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: missing ZFS alert cleared
           action: >-
-            Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+            {{ if $value }}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+            {{- else }}See which machine answers: `ssh {{ stripPort $labels.instance }} hostname`. If it is the right one, run
+            `modprobe zfs` there.{{ end }}
           description: >-
             This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
           runbook_url: /runbooks/RoleMissing
 
       - alert: RoleMissing
-        # MicroK8s does not disappear by itself, and the other nodes still watch its cluster.
-        for: 10m
+        # MicroK8s does not disappear by itself, and the other nodes still watch its cluster. The value is 0 if only Prometheus remembers
+        # the role. That lasts for a day.
+        for: 4m
         expr: |-
           gjallarhorn_role_expected{role!="zfs"} == 1
           and on (job, instance, role)
           gjallarhorn_role_active == 0
+          or on (job, instance, role) (
+            0 * (max_over_time(gjallarhorn_role_active{role!="zfs"}[30m]) == 1)
+            ${answers_without_role}
+            # The exporter has missed it first, so a person has told it to forget the role.
+            unless sum_over_time(gjallarhorn_role_expected[30m]) > sum_over_time(gjallarhorn_role_active[30m])
+          )
+        condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
+        while: |-
+          ${last} == 0 and ${lasted} < 86400
+          ${answers_without_role}
         identity: [job, instance, role]
         healthy: gjallarhorn_role_active == 1
         removed: ${role_forgotten}
@@ -142,6 +176,32 @@ groups:
             The exporter monitored this on the host before and no longer finds it. It was removed, or a container does not see
             the host's files.
           runbook_url: /runbooks/RoleMissing
+
+      - alert: HostnameChanged
+        # Longer than NodeHostnameMismatch, which has the better advice for a node of Kubernetes. Docker names each container anew.
+        for: 20m
+        expr: |-
+          host_name_info{nodename!~"[0-9a-f]{12}"}
+          unless on (job, instance, nodename) ${usual_name}
+        condition: host_name_info unless ${usual_name}
+        identity: [job, instance, nodename]
+        # The old name is back.
+        healthy: on (job, instance) host_name_info unless on (job, instance, nodename) host_name_info
+        # The new name has become the usual one.
+        removed: on (job, instance) host_name_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: a machine called {{ $labels.nodename }} answers at its address now. Check that address
+          over: >-
+            {{ stripPort $labels.instance }}: changed hostname alert cleared
+          action: >-
+            If you have renamed the host, do nothing. Otherwise give {{ stripPort $labels.instance }} its address back, and reserve it
+            in your DHCP server.
+          description: >-
+            If this is another machine, its faults are reported as those of {{ stripPort $labels.instance }}, which is not monitored.
+          runbook_url: /runbooks/HostnameChanged
 
       - alert: SourceBlocked
         # A kernel call that does not return. Pools that stall do this too; ZfsPoolStalled then inhibits this.

@@ -8,6 +8,10 @@ groups:
   - name: gjallarhorn-house-kubernetes
     terms:
       ready_nodes: label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"}), "instance", "$1", "node", "(.+)")
+      closed_nodes: >-
+        min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m]) == 0
+        or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m]) == 1
+        or max_over_time(kube_node_spec_unschedulable[15m]) == 1
       # Of each app.
       ready_pods: |-
         label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
@@ -125,6 +129,11 @@ groups:
           description: >-
             None of its pods is ready, so nobody can use it.
           runbook_url: /runbooks/AppDown
+          # The nodes on which its pods with a volume have run, if those took no pods within the last 15 minutes. The router lists the
+          # app under the alert about that node, and holds it back in its maintenance.
+          nodes: >-
+            {{ $pods := printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app -}}
+            {{ range $i, $node := query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (${closed_nodes})` $pods $pods) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $node.Labels.node }}{{ end }}
 
       - alert: AppUpdateFailed
         # Kubernetes gives up after ten minutes and keeps the old pods.

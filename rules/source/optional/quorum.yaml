@@ -21,7 +21,8 @@ groups:
     rules:
       # For four nodes or more: a standby that is not promoted usually has a different certificate.
       - alert: VoterNotPromoted
-        for: 3m
+        # No shorter than HaNotEnabled and QuorumNoTolerance, which explain it.
+        for: 15m
         expr: |-
           max by (cluster) (quorum_members_online{role="standby"}) > 0
           and on (cluster)
@@ -221,7 +222,8 @@ groups:
         settings:
           limits: {mebibytes: 16 to 100000 MiB left, percent: 1 to 50 % left}
           hint: It fires if one of them is reached
-        for: 5m
+        # As long as VoterLagging, which explains it.
+        for: 10m
         expr: |-
           quorum_store_free_bytes < ${mebibytes} * 2^20
           or

@@ -14,6 +14,7 @@ const VOTER: &str = "QuorumNoTolerance severity=critical cluster=microk8s nodes=
 const TARGETS: &str = "TargetDown job=kubelet namespace=kube-system";
 const DAEMONS: &str =
     "KubeDaemonSetRolloutStuck job=kube-state-metrics namespace=kube-system daemonset=calico-node";
+const BACKUP_POD: &str = "ExporterDown job=gjallarhorn-exporter-backup instance=microk8s";
 const POD: &str = "KubePodNotReady namespace=home pod=wiki-0";
 const NOT_READY: &str = "KubeNodeNotReady node=pi-3 job=kube-state-metrics instance=10.1.0.7:8080 pod=kube-state-metrics-x";
 
@@ -69,6 +70,9 @@ fn consequences_may_begin_earlier_and_end_later() -> Result<()> {
         (VOTER, 12..60),
         (NOT_READY, 16..62),
         (DAEMONS, 16..66),
+        ("AppDown namespace=media app=photos nodes=pi-3", 16..66),
+        ("TargetDown job=gjallarhorn-exporter-quorum", 10..62),
+        (BACKUP_POD, 10..66),
         (POD, 21..66),
     ];
     assert_eq!(rings(None, &alerts)?, ["QuorumNoTolerance"]);
@@ -86,6 +90,8 @@ fn other_faults_ring_beside_a_sick_node() -> Result<()> {
         ),
         (&NOT_READY.replace("pi-3", "pi-30"), 16..90),
         ("KubePodCrashLooping namespace=home pod=wiki-0", 16..90),
+        ("AppDown namespace=media app=photos nodes=", 16..90),
+        ("AppDown namespace=media app=photos nodes=pi-2", 16..90),
         (POD, 60..90),
         ("TargetDown job=wiki namespace=home", 60..90),
         // It outlasts the cause.
@@ -133,5 +139,52 @@ fn a_maintenance_holds_what_names_no_node_for_half_an_hour() -> Result<()> {
         rings(Some("pi-3"), &[(DAEMONS, 15..50)])?,
         ["KubeDaemonSetRolloutStuck"]
     );
+    Ok(())
+}
+
+#[test]
+fn an_app_that_crashes_is_one_message() -> Result<()> {
+    let stack = [
+        (
+            "KubeDeploymentReplicasMismatch namespace=home deployment=wiki",
+            14..60,
+        ),
+        ("KubePodCrashLooping namespace=home pod=wiki-0", 15..60),
+        (POD, 15..60),
+    ];
+    assert_eq!(rings(None, &stack)?, ["KubePodCrashLooping"]);
+    let all = [
+        &stack[..],
+        &[("AppDown namespace=home app=wiki nodes=", 16..60)],
+    ]
+    .concat();
+    assert_eq!(rings(None, &all)?, ["AppDown"]);
+    Ok(())
+}
+
+#[test]
+fn what_lasts_from_one_sick_node_to_the_next_stays_listed() -> Result<()> {
+    let alerts = [
+        ("KubeNodeDrained instance=pi-2", 10..40),
+        (
+            "KubeStatefulSetReplicasMismatch namespace=storage statefulset=minio",
+            14..70,
+        ),
+        (
+            "NodeNotReady cluster=microk8s node=pi-4 instance=pi-4",
+            45..68,
+        ),
+    ];
+    assert_eq!(rings(None, &alerts)?, ["KubeNodeDrained", "NodeNotReady"]);
+    Ok(())
+}
+
+#[test]
+fn what_ends_while_it_waits_for_a_cause_has_no_message() -> Result<()> {
+    let mut phone = Phone::new(9)?;
+    phone.evaluated(0, &[alert(TARGETS)].into())?;
+    phone.evaluated(120, &[].into())?;
+    let messages = phone.wait_until(3600)?;
+    assert!(messages.is_empty(), "{messages:?}");
     Ok(())
 }

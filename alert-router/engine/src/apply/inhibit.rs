@@ -404,9 +404,11 @@ impl TrackedAlert {
                 Inhibition::Over(at.after(CLUSTER_END_WAIT))
             }
             (None, Some(_)) => Inhibition::Over(at.after(END_WAIT)),
-            (None, None) if self.changed_at == at => {
-                Inhibition::Possible(self.waits_until(verdict, at))
-            }
+            (None, None) if self.changed_at == at => match self.waits_until(verdict, at) {
+                // If it ends during a wait of minutes, as after a reboot, it needs no message.
+                until if until > at.after(WAIT) => Inhibition::Over(until),
+                until => Inhibition::Possible(until),
+            },
             (None, None) => return false,
         };
         if source.is_none() && announced == Some(false) {

@@ -48,6 +48,8 @@ struct Entry {
     nodes: Option<Box<str>>,
     /// What inhibits it, or did so until this event, is a fault of a node or a cluster.
     follows_cluster: bool,
+    /// Another alert has listed it, so it may have had no message of its own.
+    was_listed: bool,
     /// It has no fresh data.
     in_doubt: bool,
     /// It has had none for minutes. It must not hide the alert that says why, nor any other that
@@ -70,10 +72,11 @@ struct Bucket {
 
 impl Bucket {
     /// Whether the rule lets one alert inhibit the other, by the times at which they began.
-    fn allows(self, source: &AlertRef, target: &AlertRef) -> bool {
+    fn allows(self, source: &AlertRef, target: &AlertRef, was_listed: bool) -> bool {
         let (cause, effect) = (source.key.starts_at, target.key.starts_at);
-        !self.compares_starts
-            || (cause.since(effect) <= BEFORE_CAUSE && effect.since(cause) <= AFTER_CAUSE)
+        // If one node after the other is sick, a StatefulSet lacks a pod for all that time.
+        let is_late = cause.since(effect) > BEFORE_CAUSE && !was_listed;
+        !self.compares_starts || (!is_late && effect.since(cause) <= AFTER_CAUSE)
     }
 
     /// The buckets on the other side of the rule whose alerts inhibit, or are inhibited by, the
@@ -213,6 +216,7 @@ impl Inhibitions {
             return false;
         };
         entry.follows_cluster = follows_cluster.unwrap_or(entry.follows_cluster);
+        entry.was_listed |= source.is_some();
         if entry.inhibited_by.as_ref() == source {
             return false;
         }
@@ -266,9 +270,15 @@ impl Inhibitions {
             .get(target)
             .into_iter()
             .flat_map(|entry| &entry.target_in);
+        let was_listed = self
+            .alerts
+            .get(target)
+            .is_some_and(|entry| entry.was_listed);
         buckets
             .flat_map(|bucket| bucket.opposite())
-            .filter(move |bucket| of_source.contains(bucket) && bucket.allows(source, target))
+            .filter(move |bucket| {
+                of_source.contains(bucket) && bucket.allows(source, target, was_listed)
+            })
     }
 
     /// Whether an alert was due before another one and can inhibit it. Of two that explain each
@@ -320,8 +330,7 @@ impl Inhibitions {
         // An iterator, so that a storm does not make a list of all sources for each alert.
         self.alerts.get(target).into_iter().flat_map(move |entry| {
             let buckets = entry.target_in.iter().flat_map(|bucket| bucket.opposite());
-            let by_rules =
-                buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry.severity));
+            let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry));
             entry
                 .inhibited_by
                 .iter()
@@ -336,13 +345,18 @@ impl Inhibitions {
         &self,
         bucket: Bucket,
         target: &AlertRef,
-        severity: Severity,
+        of_target: &Entry,
     ) -> impl Iterator<Item = &AlertRef> {
+        let Entry {
+            severity,
+            was_listed,
+            ..
+        } = *of_target;
         let sources = self.sources.get(&bucket).into_iter().flatten();
         let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
         as_severe
             .map(|(_, source)| source)
-            .filter(move |source| bucket.allows(source, target))
+            .filter(move |source| bucket.allows(source, target, was_listed))
     }
 
     fn can_explain(&self, source: &AlertRef, target: &AlertRef, of_target: &Entry) -> bool {
@@ -490,6 +504,10 @@ impl Entry {
         let mut entry = Self {
             severity: alert.severity,
             absent: alert.absent,
+            was_listed: matches!(
+                alert.inhibition,
+                Inhibition::By { .. } | Inhibition::Over(_)
+            ),
             in_doubt,
             unknown,
             ..Self::default()

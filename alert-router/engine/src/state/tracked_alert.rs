@@ -87,7 +87,8 @@ pub(crate) enum Inhibition {
         /// Every target was sent it before.
         announced: bool,
     },
-    /// The alert that did has ended. This one may end until then, too.
+    /// The alert that did has ended, or may follow minutes later. If this one ends until then, it
+    /// is not announced.
     Over(Timestamp),
 }
 

@@ -40,6 +40,7 @@ const DATA: [(&[&str], &str, Needs); 7] = [
         &[
             "HostMemoryLow",
             "HostOutOfMemory",
+            "HostMemoryLimitReached",
             "HostRebootLoop",
             "HostLinkSlow",
         ],

@@ -20,6 +20,8 @@ defaultRules:
     NodeMemoryHighUtilization: true
     # It fires during a good upgrade. On MicroK8s, UpgradeUnfinished reports one that has stopped.
     KubeVersionMismatch: true
+    # It goes on for 15 minutes after the repair. On MicroK8s, ApiServerDown and NodeNotReady report a node that keeps crashing.
+    KubeNodeReadinessFlapping: true
 
 # These drop series that no rule or dashboard of the stack or of Gjallarhorn reads. If yours read more, add it to a list with `keep`.
 # Each list replaces the chart's own. cAdvisor keeps the chart's list, which differs between versions.
@@ -67,8 +69,11 @@ alertmanager:
     # For the silences.
     storage: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
   config:
-    # The router knows which alerts explain which others.
-    inhibit_rules: []
+    # The router knows which alerts explain which others. But it announces each late critical alert, and these repeat ours after 30 minutes.
+    inhibit_rules:
+      - source_matchers: ['alertname="HostDiskFull"']
+        target_matchers: ['alertname=~"NodeFilesystem(AlmostOutOfSpace|SpaceFillingUp)"']
+        equal: [instance, device]
     route:
       receiver: gjallarhorn
       group_by: [alertname, instance, cluster]

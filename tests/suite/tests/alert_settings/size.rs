@@ -47,7 +47,7 @@ fn the_rules_fit_beside_those_of_the_addon() -> Result<()> {
     // The rules of kube-prometheus-stack 45.5.0, with all its groups on, rounded up.
     const ADDON: usize = 130_000;
     let helm = helm()?;
-    for (settings, limit) in [("alerts: {}", 300_000), ("house: all", OPERATOR - ADDON)] {
+    for (settings, limit) in [("alerts: {}", 310_000), ("house: all", OPERATOR - ADDON)] {
         let groups = of_chart(&helm, settings)?;
         let bytes = bytes(&helm, &groups)?;
         println!("{settings}: {bytes} bytes");

@@ -141,7 +141,8 @@ impl Life {
     /// Plays the course, waits so many seconds for what may still ring, and judges.
     fn live(&mut self, tail: u64) -> Result<()> {
         let played = self.play(self.course.end() + tail);
-        let verdict = self.history.judge_strictly(&self.phone.lines());
+        let mut verdict = self.history.judge_strictly(&self.phone.lines());
+        verdict.mistakes.extend(self.stack.failed_rule());
         // The mistakes come last, since a long log is read from its end.
         if played.is_err() || !verdict.mistakes.is_empty() {
             let history = self.router("history");

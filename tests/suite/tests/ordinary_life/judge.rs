@@ -262,10 +262,7 @@ impl History {
                 "a ring in a maintenance"
             } else if !self.is_first(line, lines) {
                 "a second ring"
-            } else if ["…", ", also ", " more alert"]
-                .iter()
-                .any(|part| line.text.contains(part))
-            {
+            } else if !is_whole(&line.text) {
                 "no whole line"
             } else {
                 continue;
@@ -357,6 +354,14 @@ impl History {
         let clock = self.clock(line.at);
         format!("{clock}     {:?}{rang}: {}", line.target, line.text)
     }
+}
+
+/// Whether a line is about one alert, and was not cut. The name of a disk is always shortened.
+fn is_whole(line: &str) -> bool {
+    let line = line.replace("WWN …", "");
+    !["…", ", also ", " more alert"]
+        .iter()
+        .any(|part| line.contains(part))
 }
 
 #[test]

@@ -140,10 +140,14 @@ fn fits(course: &Course, new: &Scene) -> bool {
     if new.what == What::AtLimit && course.scenes.iter().any(is_same) {
         return false;
     }
-    // At most two nodes are off, and dqlite has time to replace the first.
     let off: Vec<&&Scene> = beside.iter().filter(|old| is_off(old)).collect();
-    let is_close = |old: &&&Scene| old.time.start.abs_diff(new.time.start) < 2 * MINUTE;
-    !is_off(new) || (off.len() < 2 && !off.iter().any(is_close))
+    match off[..] {
+        _ if !is_off(new) => true,
+        [] => true,
+        // A person reboots a node once dqlite has replaced the one that is off.
+        [old] => new.what == What::Reboot && new.time.start > old.time.start + 5 * MINUTE,
+        _ => false,
+    }
 }
 
 /// A pool may lose a disk while its exporter runs, unless nothing about its node may ring.

@@ -24,7 +24,8 @@ const SERVICES: &str = "127.0.0.1 localhost gjallarhorn-router.gjallarhorn prome
     alertmanager-operated.observability prometheus-operated.monitoring alertmanager-operated.monitoring\n";
 
 pub(super) struct Stack {
-    _programs: [Running; 2],
+    prometheus: Running,
+    _alertmanager: Running,
     folder: TempDir,
 }
 
@@ -69,7 +70,7 @@ impl Stack {
                 drop(answer(&stream, &course, unix_now().saturating_sub(began)));
             }
         });
-        let programs = [
+        let [prometheus, alertmanager] = [
             start(
                 switch,
                 "prometheus",
@@ -87,9 +88,20 @@ impl Stack {
             )?,
         ];
         Ok(Stack {
-            _programs: programs,
+            prometheus,
+            _alertmanager: alertmanager,
             folder,
         })
+    }
+
+    /// The first line of Prometheus' log about one of our rules that has failed.
+    pub(super) fn failed_rule(&self) -> Option<String> {
+        let is_ours = |line: &&str| line.contains("rule failed") && line.contains("gjallarhorn");
+        self.prometheus
+            .log()
+            .lines()
+            .find(is_ours)
+            .map(str::to_owned)
     }
 
     /// Tells Prometheus which of Kubernetes' own targets there are now.

@@ -1,0 +1,110 @@
+//! A cause never waits longer than what it explains. For each pair of our alerts in the table of
+//! inhibitions, both faults begin at once, and the phone must ring once.
+
+use std::collections::BTreeSet;
+
+use anyhow::Result;
+use gjallarhorn_engine::{Labels, Matcher, Severity};
+use gjallarhorn_suite::phone::Phone;
+use gjallarhorn_suite::tree;
+use serde_json::Value;
+
+use super::folder;
+use crate::home_cluster::{items, labels, text};
+
+#[derive(Clone)]
+struct Alert {
+    labels: Labels,
+    /// Its `for`, in seconds.
+    wait: u64,
+}
+
+#[test]
+fn a_cause_waits_no_longer_than_what_it_explains() -> Result<()> {
+    let alerts = alerts()?;
+    let mut twice = BTreeSet::new();
+    for rule in items(&read("inhibitions.yaml")?["inhibit_rules"]) {
+        let targets = matching(&alerts, rule, "target_matchers")?;
+        for cause in matching(&alerts, rule, "source_matchers")? {
+            for target in &targets {
+                // A more severe alert is never held back, and an info alert never rings.
+                let severities = Severity::Warning..=Severity::of(&cause.labels);
+                let can_be_held = severities.contains(&Severity::of(&target.labels));
+                if can_be_held && cause.wait > target.wait && rings(&[target, &cause])? != 1 {
+                    twice.insert([&cause, target].map(|one| one.labels["alertname"].clone()));
+                }
+            }
+        }
+    }
+    let exceptions = tree::read(&folder().join("tests/waits.txt"))?;
+    let mut excused = BTreeSet::new();
+    for line in exceptions.lines().filter(|line| !line.starts_with('#')) {
+        let (cause, targets) = line.split_once(": ").unwrap_or_default();
+        for target in targets.split_whitespace() {
+            excused.insert([cause, target].map(str::to_owned));
+        }
+    }
+    let wrong: Vec<_> = twice.difference(&excused).collect();
+    assert!(wrong.is_empty(), "the cause comes too late: {wrong:?}");
+    let needless: Vec<_> = excused.difference(&twice).collect();
+    assert!(needless.is_empty(), "needless in waits.txt: {needless:?}");
+    Ok(())
+}
+
+fn read(file: &str) -> Result<Value> {
+    Ok(yaml_serde::from_str(&tree::read(&folder().join(file))?)?)
+}
+
+/// One for each name and severity.
+fn alerts() -> Result<Vec<Alert>> {
+    let catalogue = read("catalogue.yaml")?;
+    let mut alerts = Vec::new();
+    for (name, alert) in catalogue["alerts"].as_object().into_iter().flatten() {
+        for rule in items(&alert["rules"]) {
+            let severity = text(&rule["severity"]);
+            alerts.push(Alert {
+                labels: labels(&format!("alertname={name} severity={severity}")),
+                wait: rule["wait"].as_u64().unwrap_or_default(),
+            });
+        }
+    }
+    assert!(alerts.len() > 100, "only {} alerts", alerts.len());
+    Ok(alerts)
+}
+
+/// The alerts on one side of a rule, with the other labels that it asks for.
+fn matching(alerts: &[Alert], rule: &Value, side: &str) -> Result<Vec<Alert>> {
+    let mut alerts = alerts.to_vec();
+    let mut asked = labels("instance=pi-3");
+    for name in items(&rule["equal"]).map(text) {
+        asked.insert(name.to_owned(), "pi-3".to_owned());
+    }
+    for matcher in items(&rule[side]).map(text) {
+        if matcher.starts_with("alertname") || matcher.starts_with("severity") {
+            let matcher = Matcher::parse(matcher)?;
+            alerts.retain(|alert| matcher.matches(&alert.labels));
+        } else if let Some((name, value)) = matcher.split_once("=\"")
+            && !name.ends_with('!')
+        {
+            asked.insert(name.to_owned(), value.trim_end_matches('"').to_owned());
+        }
+    }
+    asked.retain(|name, _| !name.starts_with("__"));
+    for alert in &mut alerts {
+        alert.labels.extend(asked.clone());
+    }
+    Ok(alerts)
+}
+
+/// How often the phone rings if each alert fires after its wait.
+fn rings(alerts: &[&Alert]) -> Result<usize> {
+    let mut phone = Phone::new(9)?;
+    for now in alerts {
+        let firing = alerts.iter().filter(|alert| alert.wait <= now.wait);
+        let firing = firing.map(|alert| (alert.labels.clone(), Labels::new()));
+        phone.evaluated(now.wait, &firing.collect())?;
+    }
+    let last = alerts.iter().map(|alert| alert.wait).max();
+    let messages = phone.wait_until(last.unwrap_or_default() + 15 * 60)?;
+    Ok(messages.iter().filter(|message| message.rings).count())
+}
