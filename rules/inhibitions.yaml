@@ -371,7 +371,7 @@ inhibit_rules:
     target_matchers: [alertname="TargetDown"]
     equal: [job]
   - source_matchers: [alertname="ExporterDown", __node__!=""]
-    target_matchers: [alertname="TargetDown", job=~".*gjallarhorn-exporter(-quorum)?"]
+    target_matchers: [alertname="TargetDown", job=~".*gjallarhorn-exporter(|-quorum)"]
     equal: []
   # These may be about its pods. One that begins much later has another cause.
   - source_matchers: *node_without_pods

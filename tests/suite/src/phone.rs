@@ -1,28 +1,27 @@
-//! What a phone gets of the alerts, in simulated time: the grouping of the shipped
-//! `alertmanager.yml`, then the router's engine with its default configuration. Times are seconds
+//! What a phone gets of the alerts, in simulated time: the grouping of an
+//! Alertmanager, then the router's engine with its default configuration. Times are seconds
 //! since the start, as in promtool.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use gjallarhorn_engine::{
-    DeliveryId, Engine, Event, Labels, Limits, Next, Outcome, Severity, TargetName, Timestamp, Zone,
+    DeliveryId, Engine, Event, Labels, Limits, Next, Outcome, Scrape, Severity, TargetName,
+    Timestamp, Zone,
 };
+use gjallarhorn_rig::place::checkout;
 use gjallarhorn_router::config::{Config, policy};
 use gjallarhorn_router::ledger::rfc3339;
 use gjallarhorn_service::config::parse;
+use serde_json::Value;
 
-use crate::promtool::Firing;
+use crate::promtool::{Firing, seconds};
+use crate::tree;
 use crate::webhook::{Alert, body};
 
 /// A midnight, in seconds since 1970.
 const MIDNIGHT: u64 = 1_796_083_200;
-const GROUP_WAIT: u64 = 10;
-const GROUP_INTERVAL: u64 = 60;
-const REPEAT: u64 = 4 * 3600;
-/// A `repeat_interval` of one minute has not quite passed at the next flush.
-const WATCHDOG_REPEAT: u64 = 120;
 /// The step of the simulation.
 const TICK: u64 = 5;
 
@@ -41,6 +40,32 @@ pub struct Message {
     pub text: String,
 }
 
+/// How Alertmanager groups and repeats, in seconds.
+struct Route {
+    group_by: Vec<String>,
+    wait: u64,
+    interval: u64,
+    repeat: u64,
+    watchdog_repeat: u64,
+}
+
+impl Route {
+    fn of(configuration: &str) -> Result<Self> {
+        let route = yaml_serde::from_str::<Value>(configuration)?["route"].take();
+        let time = |value: &Value| seconds(value.as_str().context("the route lacks a time")?);
+        let interval = time(&route["group_interval"])?;
+        Ok(Self {
+            group_by: serde_json::from_value(route["group_by"].clone())?,
+            wait: time(&route["group_wait"])?,
+            interval,
+            repeat: time(&route["repeat_interval"])?,
+            // The first route is that of the Watchdog. Its time has not quite passed at the next
+            // flush.
+            watchdog_repeat: time(&route["routes"][0]["repeat_interval"])? + interval,
+        })
+    }
+}
+
 /// A group of Alertmanager.
 struct Group {
     alerts: BTreeMap<Labels, Alert>,
@@ -52,7 +77,6 @@ struct Group {
 impl Group {
     /// The alerts of a webhook, if they have changed or the `repeat_interval` has passed.
     fn flush(&mut self, now: u64, repeat: u64) -> Option<Vec<Alert>> {
-        self.flush_at = now + GROUP_INTERVAL;
         let all = self.alerts.values().cloned().collect();
         self.alerts.retain(|_, alert| alert.ends_at.is_none());
         let firing: BTreeSet<Labels> = self.alerts.keys().cloned().collect();
@@ -70,17 +94,28 @@ pub struct Phone {
     start: u64,
     now: u64,
     engine: Engine,
-    groups: BTreeMap<[String; 3], Group>,
+    route: Route,
+    /// By the labels that the route groups by.
+    groups: BTreeMap<Labels, Group>,
     messages: Vec<Message>,
     webhooks: u64,
 }
 
 impl Phone {
-    /// `hour` is the hour of the day at which the simulation starts.
+    /// With the shipped `alertmanager.yml`. The simulation starts at this hour of the day.
     ///
     /// # Errors
-    /// When the router refuses its configuration.
+    /// Those of [`Phone::behind`].
     pub fn new(hour: u64) -> Result<Self> {
+        let shipped = checkout().join("deploy/alertmanager/alertmanager.yml");
+        Self::behind(&tree::read(&shipped)?, hour)
+    }
+
+    /// The same with another configuration of Alertmanager.
+    ///
+    /// # Errors
+    /// When its route lacks a setting, or the router refuses its own configuration.
+    pub fn behind(alertmanager: &str, hour: u64) -> Result<Self> {
         let config: Config = parse(
             "router.yaml",
             "preview: false\ndiscord: {phone: {webhook_url_file: /url}}\n",
@@ -92,6 +127,7 @@ impl Phone {
             start,
             now: 0,
             engine,
+            route: Route::of(alertmanager)?,
             groups: BTreeMap::new(),
             messages: Vec::new(),
             webhooks: 0,
@@ -113,9 +149,23 @@ impl Phone {
         for (_, group) in self
             .groups
             .iter_mut()
-            .filter(|([name, ..], _)| name == alertname)
+            .filter(|(key, _)| key["alertname"] == alertname)
         {
             group.flush_at = self.now + seconds;
+        }
+    }
+
+    /// From now on the router asks Prometheus before it believes an end. These are the answers
+    /// about the alerts that wait for one now.
+    pub fn answer(&mut self, answer: impl Fn(&Labels) -> Scrape) {
+        let mut answers = Vec::new();
+        for question in self.engine.scrape_questions() {
+            let answer = answer(&question.labels);
+            answers.push((question, answer));
+        }
+        let events = [self.engine.ask_prometheus(true), Engine::scraped(&answers)];
+        for event in events.iter().flatten() {
+            self.engine.apply(self.at(self.now), event);
         }
     }
 
@@ -137,11 +187,11 @@ impl Phone {
         }
         for (labels, annotations) in firing {
             let annotations = self.with_real_times(annotations);
-            let key = ["alertname", "instance", "cluster"]
-                .map(|name| labels.get(name).cloned().unwrap_or_default());
+            let mut key = labels.clone();
+            key.retain(|name, value| self.route.group_by.contains(name) && !value.is_empty());
             let new = || Group {
                 alerts: BTreeMap::new(),
-                flush_at: second + GROUP_WAIT,
+                flush_at: second + self.route.wait,
                 sent: Default::default(),
             };
             let alerts = &mut self.groups.entry(key).or_insert_with(new).alerts;
@@ -206,19 +256,17 @@ impl Phone {
 
     fn flush(&mut self) -> Result<()> {
         let now = self.at(self.now);
-        for ([name, ..], group) in self
+        for (key, group) in self
             .groups
             .iter_mut()
             .filter(|(_, group)| group.flush_at <= self.now)
         {
-            if let Some(alerts) = group.flush(
-                self.now,
-                if name == "Watchdog" {
-                    WATCHDOG_REPEAT
-                } else {
-                    REPEAT
-                },
-            ) {
+            group.flush_at = self.now + self.route.interval;
+            let repeat = match key["alertname"].as_str() {
+                "Watchdog" => self.route.watchdog_repeat,
+                _ => self.route.repeat,
+            };
+            if let Some(alerts) = group.flush(self.now, repeat) {
                 let webhook = Box::new(gjallarhorn_engine::parse(
                     &body(&alerts),
                     &Limits::default(),

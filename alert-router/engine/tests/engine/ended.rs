@@ -77,7 +77,7 @@ fn it_rings_if_it_fires_again() {
         ..consequence("warning")
     };
     let lines = house.send(&again).run(1, &[]).take();
-    assert_eq!(lines, ["RING 🟠 odin: targets are unreachable"]);
+    assert_eq!(lines, ["RING 🟠 3 min late: odin: targets are unreachable"]);
 }
 
 #[test]

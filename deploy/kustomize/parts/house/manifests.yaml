@@ -182,6 +182,17 @@ spec:
           unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info
           or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
         record: gjallarhorn:term:house_machines
+      - expr: min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max
+          by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max
+          by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max
+          by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or
+          last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max
+          by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or
+          0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]
+          offset 15s))and on(job,instance)((node_vmstat_oom_kill> 0) != last_over_time(node_vmstat_oom_kill[15m]
+          offset 15s)or(host_oom_kills_total> 0) != last_over_time(host_oom_kills_total[15m]
+          offset 15s)))[15m:15s])
+        record: gjallarhorn:term:memory_at_kills
       - expr: |-
           label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1-90/100) < 20
           or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*(1-90/100)) < 1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}
@@ -225,13 +236,22 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
-          or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 and on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
+          or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostOutOfMemory
           severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 unless on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
+          or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
+        labels:
+          alert_group: gjallarhorn-house-hosts
+          alertname: HostMemoryLimitReached
+          severity: info
         record: gjallarhorn:check
       - expr: |-
           label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))> 0,"alert_id","/","job","instance")
@@ -497,7 +517,8 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
-        expr: gjallarhorn:alert:value{alertname="DiskBadSectors"}
+        expr: gjallarhorn:alert:value{alertname="DiskBadSectors"} and gjallarhorn:alert:lasted
+          >= 300
         labels:
           alert_group: ""
           alert_id: ""
@@ -658,9 +679,10 @@ spec:
           action: 'See which program it was: `journalctl -k -g ''killed process''`. Then
             check whether it runs again.'
           condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
-            increase(host_oom_kills_total[15m]))) > 0
-          description: A program needed more memory than the host had, or more than the
-            limit of its container.
+            increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills
+            < 10
+          description: The host had less than 10% of its memory left when the kernel killed
+            a program.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -675,6 +697,29 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: HostMemoryLimitReached
+        annotations:
+          action: 'See which program it was: `journalctl -k -g ''killed process''`. If the
+            line says `Memory cgroup`, raise the limit of its container or service.'
+          condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or
+            increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills
+            < 10
+          description: The host had enough memory when it was measured. A container or service
+            reached its own limit, or a program took all memory between two measurements.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLimitReached",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: memory limit alert cleared'
+          runbook_url: /runbooks/HostMemoryLimitReached
+          summary: '{{stripPort $labels.instance}}: the kernel killed {{$value}} {{if eq
+            $value 1.0}}program{{else}}programs{{end}}, probably at the memory limit of
+            a container'
+        expr: gjallarhorn:alert:value{alertname="HostMemoryLimitReached"} and gjallarhorn:alert:lasted
+          >= 120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
       - alert: EccUncorrected
         annotations:
           action: 'Stop what writes important data, and shut the host down. The log names
@@ -859,6 +904,9 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
+          nodes: |-
+            {{$pods:=printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app -}}
+            {{range $i, $node:=query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m]) == 0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m]) == 1 or max_over_time(kube_node_spec_unschedulable[15m]) == 1)` $pods $pods)|sortByLabel "node"}}{{if $i}} {{end}}{{$node.Labels.node}}{{end}}
           over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
           runbook_url: /runbooks/AppDown
           summary: |-

@@ -268,7 +268,7 @@ spec:
           or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
           or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
           or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
+          or(label_replace(gjallarhorn:current{alertname="HostDiskFull"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
           or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
@@ -421,7 +421,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
           or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
           or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
         labels:
@@ -430,12 +430,21 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
           or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
           or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeNotReady
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
+          or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"} >= 720,"alert_id","/","node")
+          or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable)
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: KubeNodeDrained
           severity: warning
         record: gjallarhorn:check
       - expr: |-
@@ -473,7 +482,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-          or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
+          or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
         labels:
           alert_group: gjallarhorn-microk8s
           alert_state: removed
@@ -667,8 +676,8 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))> 1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-          or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
-          or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
+          or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 600,"alert_id","/","job","instance","cluster")
+          or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterLagging
@@ -693,7 +702,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)
-          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(job,instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
+          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
           or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
         labels:
@@ -702,7 +711,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)
           gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)
           label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
           or
@@ -716,7 +725,8 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)
-          gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
+          gjallarhorn_role_active==0
+          or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")
           or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
@@ -725,11 +735,21 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)
-          gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
+          gjallarhorn_role_active==0
+          or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])> sum_over_time(gjallarhorn_role_active[30m]))
+          or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"} < 86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"} >= 240,"alert_id","/","job","instance","role")
           or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")
+          or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: HostnameChanged
           severity: warning
         record: gjallarhorn:check
       - expr: |-
@@ -792,7 +812,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"ExporterDown"}and on()up
-          or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
+          or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"HostnameChanged"}and on(job,instance)host_name_info or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
         labels:
           alert_group: gjallarhorn-watching
           alert_state: removed
@@ -1225,8 +1245,8 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
           runbook_url: /runbooks/ApiServerDown
           summary: |-
-            {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
-            {{- else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+            {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
+            {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
         expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -1249,6 +1269,25 @@ spec:
           summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
             not run. Check kubelite and containerd there'
         expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted
+          >= 720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: KubeNodeDrained
+        annotations:
+          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
+          condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
+          description: The node takes no pods. A pod whose volume is on this node cannot
+            start on another one.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.instance}}: drained node alert cleared'
+          runbook_url: /runbooks/KubeNodeDrained
+          summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
+            Run kubectl uncordon {{$labels.instance}}'
+        expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"} and gjallarhorn:alert:lasted
           >= 720
         labels:
           alert_group: ""
@@ -1770,7 +1809,7 @@ spec:
             {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end -}}
             , it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
         expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted
-          >= 300
+          >= 600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1856,8 +1895,9 @@ spec:
           severity: warning
       - alert: RoleMissing
         annotations:
-          action: 'Load the module: `modprobe zfs`. If it is not found, the kernel was updated
-            without it: `dkms autoinstall`.'
+          action: |-
+            {{if $value}}Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+            {{- else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `modprobe zfs` there.{{end}}
           condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
             gjallarhorn_role_active == 0
           description: This host had ZFS before, and now its kernel module is not loaded.
@@ -1867,10 +1907,11 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
           runbook_url: /runbooks/RoleMissing
-          summary: '{{stripPort $labels.instance}}: ZFS is not loaded any more, all its
-            pools are unavailable. Run modprobe zfs'
+          summary: |-
+            {{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
+            {{- else}}answers without ZFS, its pools are not monitored. Is another machine at its address?{{end}}
         expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted
-          >= 600
+          >= 240
         labels:
           alert_group: ""
           alert_id: ""
@@ -1893,7 +1934,27 @@ spec:
           summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}}
             role any more. Run the runbook''s command'
         expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted
-          >= 600
+          >= 240
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostnameChanged
+        annotations:
+          action: If you have renamed the host, do nothing. Otherwise give {{stripPort $labels.instance}}
+            its address back, and reserve it in your DHCP server.
+          condition: host_name_info unless topk by (job, instance) (1, count_over_time(host_name_info[1d]))
+          description: If this is another machine, its faults are reported as those of {{stripPort
+            $labels.instance}}, which is not monitored.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostnameChanged",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: changed hostname alert cleared'
+          runbook_url: /runbooks/HostnameChanged
+          summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}}
+            answers at its address now. Check that address'
+        expr: gjallarhorn:alert:value{alertname="HostnameChanged"} and gjallarhorn:alert:lasted
+          >= 1200
         labels:
           alert_group: ""
           alert_id: ""
@@ -2692,6 +2753,15 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
+          label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})> 0 and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
+          > count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total> 0 unless on(job,instance,pool,vdev)zfs_vdev_info))
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsErrorsOnMostDisks
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
           label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
           > 0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}
           or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})> 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
@@ -2706,7 +2776,7 @@ spec:
           -on(job,instance,pool,vdev)group_left()
           min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))
           > 0
-          or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])> 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])> 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"} >= 120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
           or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
@@ -2764,7 +2834,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1
-          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
@@ -3427,7 +3497,7 @@ spec:
       - alert: SmartDiskFailing
         annotations:
           action: |-
-            Check that there is a good backup. Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+            Check that there is a good backup of the disk ({{$labels.name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
             connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
           condition: smart_disk_failing == 1
           description: |-
@@ -3450,7 +3520,7 @@ spec:
       - alert: SmartErrorsGrowing
         annotations:
           action: |-
-            Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+            Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
             connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
           condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
             > 0
@@ -3516,7 +3586,7 @@ spec:
       - alert: SmartDiskWorn
         annotations:
           action: |-
-            Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+            Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
             connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
           condition: 100 * smart_disk_wear_ratio >= 90
           description: |-
@@ -3585,7 +3655,7 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
+            Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
@@ -3728,7 +3798,7 @@ spec:
           runbook_url: /runbooks/ZfsRedundancyExhausted
           summary: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted"}
         labels:
           alert_group: ""
@@ -3750,7 +3820,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolDegraded
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s} == 1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = ne (first $repairs).Labels.state "online"}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} uses a failed disk{{$alone = eq (len $repairs) 1}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s} == 1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted
           >= 15
         labels:
@@ -3759,9 +3829,9 @@ spec:
           severity: warning
       - alert: ZfsDataErrors
         annotations:
-          action: 'List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "''$1''"
-            $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub
-            {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
+          action: |-
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+            {{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
           condition: zfs_pool_data_errors > 0
           description: ZFS found data on {{$labels.pool}} that it could not repair from
             any copy. Reading it returns an error. All other data is fine.
@@ -3779,11 +3849,34 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: critical
+      - alert: ZfsErrorsOnMostDisks
+        annotations:
+          action: 'Most disks of the pool have errors, so replace none yet. Check what they
+            share: controller, cables, power supply and memory (`dmesg -T | tail -50`).
+            Then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}` and
+            `zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
+          condition: count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total)
+            > 0) >= 3
+          description: Disks seldom fail together. A new disk would get the same errors,
+            and its resilver can damage data.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsErrorsOnMostDisks",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, errors on most disks
+            alert cleared'
+          runbook_url: /runbooks/ZfsErrorsOnMostDisks
+          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has errors on
+            {{$value}} disks. Replace none yet, check controller, cables and power'
+        expr: gjallarhorn:alert:value{alertname="ZfsErrorsOnMostDisks"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: ZfsDeviceErrors
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
@@ -3808,7 +3901,7 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
@@ -3823,7 +3916,8 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"}
+        expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"} and gjallarhorn:alert:lasted
+          >= 120
         labels:
           alert_group: ""
           alert_id: ""
@@ -3832,7 +3926,7 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check its cable. If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}

@@ -1,10 +1,10 @@
-//! A cause never waits longer than what it explains. For each pair of our alerts in the table of
-//! inhibitions, both faults begin at once, and the phone must ring once.
+//! The pairs of our alerts in the table of inhibitions, in simulated time. Both faults begin at
+//! once and end together, and the phone must ring once.
 
 use std::collections::BTreeSet;
 
 use anyhow::Result;
-use gjallarhorn_engine::{Labels, Matcher, Severity};
+use gjallarhorn_engine::{Labels, Matcher, Scrape, Severity};
 use gjallarhorn_suite::phone::Phone;
 use gjallarhorn_suite::tree;
 use serde_json::Value;
@@ -49,6 +49,62 @@ fn a_cause_waits_no_longer_than_what_it_explains() -> Result<()> {
     let needless: Vec<_> = excused.difference(&twice).collect();
     assert!(needless.is_empty(), "needless in waits.txt: {needless:?}");
     Ok(())
+}
+
+/// The end of what a cause explains is reported a minute after its own, and confirmed minutes
+/// later.
+#[test]
+fn an_alert_that_has_ended_gets_no_first_message() -> Result<()> {
+    let alerts = alerts()?;
+    let mut tried = BTreeSet::new();
+    for rule in items(&read("inhibitions.yaml")?["inhibit_rules"]) {
+        let causes = matching(&alerts, rule, "source_matchers")?;
+        for target in matching(&alerts, rule, "target_matchers")? {
+            let name = &target.labels["alertname"];
+            let can_explain = |cause: &&Alert| {
+                let is_as_severe = Severity::of(&cause.labels) >= Severity::of(&target.labels);
+                is_as_severe && cause.labels["alertname"] != *name
+            };
+            if let Some(cause) = causes.iter().find(can_explain)
+                && tried.insert(name.clone())
+            {
+                assert_eq!(after_the_end(cause, &target)?, [""; 0], "{name}");
+            }
+        }
+    }
+    assert!(tried.len() > 60, "only {} alerts", tried.len());
+    Ok(())
+}
+
+/// The lines that are not about the cause, from its end on.
+fn after_the_end(cause: &Alert, target: &Alert) -> Result<Vec<String>> {
+    let firing = |alerts: &[&Alert]| {
+        let text = |alert: &Alert| labels(&format!("summary={}", alert.labels["alertname"]));
+        let alerts = alerts.iter();
+        alerts
+            .map(|alert| (alert.labels.clone(), text(alert)))
+            .collect()
+    };
+    let mut phone = Phone::new(9)?;
+    phone.answer(|_| Scrape::Healthy);
+    phone.evaluated(0, &firing(&[cause]))?;
+    phone.evaluated(60, &firing(&[cause, target]))?;
+    phone.evaluated(600, &firing(&[target]))?;
+    let before = phone.wait_until(600)?.len();
+    for second in (620..1800).step_by(20) {
+        if second == 660 {
+            phone.evaluated(second, &firing(&[]))?;
+        }
+        phone.wait_until(second)?;
+        phone.answer(|labels| match *labels == target.labels && second < 900 {
+            true => Scrape::Unsettled,
+            false => Scrape::Healthy,
+        });
+    }
+    let later = phone.wait_until(1800)?[before..].iter();
+    let mut lines: Vec<String> = later.map(|message| message.line.clone()).collect();
+    lines.retain(|line| !line.contains(&cause.labels["alertname"]));
+    Ok(lines)
 }
 
 fn read(file: &str) -> Result<Value> {

@@ -103,7 +103,8 @@ impl Installation {
         Ok(&self.object("ConfigMap", name).context("no ConfigMap")?["data"])
     }
 
-    /// The pods with a port. The router runs on the first node, and the pod for backups on the last.
+    /// The pods with a port. The router runs on the first node, and the pod for backups on the
+    /// last.
     pub(crate) fn pods(&self, nodes: u8, members: u8) -> Result<Vec<Pod>> {
         let mut pods = Vec::new();
         for workload in &self.chart {

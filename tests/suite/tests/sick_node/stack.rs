@@ -2,6 +2,8 @@
 //! rules of kube-prometheus-stack beside those of our chart, and the router's engine makes the
 //! messages.
 
+#![expect(clippy::print_stdout, reason = "a person reads what rang")]
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Result, ensure};
@@ -69,7 +71,7 @@ fn each_fault_is_one_message(layout: Layout, stack: &str) -> Result<()> {
     for (what, nodes, expected) in FAULTS {
         let scenes = nodes.iter().map(|node| scene(*node, what, 5, 34));
         let alerts = evaluate(&installation, scenes.collect(), MINUTES)?;
-        let sent = messages(&alerts, |_, _| {})?;
+        let sent = messages(&installation, &alerts, |_, _| {})?;
         let rang = rang(&sent);
         println!("{what:?} {nodes:?}: {:?}\n{rang:#?}", names(&alerts));
         let is_one = matches!(rang[..], [line] if line.contains(expected));
@@ -77,7 +79,7 @@ fn each_fault_is_one_message(layout: Layout, stack: &str) -> Result<()> {
             wrong.push(format!("{what:?} {nodes:?}: {rang:?}"));
         }
         if let [node] = nodes {
-            let sent = messages(&alerts, |phone, minute| {
+            let sent = messages(&installation, &alerts, |phone, minute| {
                 if minute == 4 {
                     phone.maintain(&name(*node), 40 * MINUTE);
                 }
@@ -100,7 +102,7 @@ fn a_good_rolling_upgrade_has_no_message() -> Result<()> {
     let alerts = evaluate(&installation, scenes.collect(), MINUTES)?;
     println!("{:?}", names(&alerts));
     // As in `docs/microk8s-upgrade.md`.
-    let sent = messages(&alerts, |phone, minute| {
+    let sent = messages(&installation, &alerts, |phone, minute| {
         if [5, 10, 15, 20].contains(&minute) {
             phone.maintain(&format!("pi-{}", minute / 5), 15 * MINUTE);
         }
@@ -115,7 +117,7 @@ fn a_good_rolling_upgrade_has_no_message() -> Result<()> {
 fn a_silence_of_the_message_holds_all_that_it_lists() -> Result<()> {
     let installation = Installation::render(Layout::HouseRules, Some("45.5.0"), &json!({}))?;
     let alerts = evaluate(&installation, vec![scene(3, What::Is(Off), 5, 600)], 510)?;
-    let sent = messages(&alerts, |phone, minute| {
+    let sent = messages(&installation, &alerts, |phone, minute| {
         if minute == 18 {
             phone.silence("QuorumNoTolerance", 86_400);
         }
@@ -159,8 +161,12 @@ fn names(alerts: &[Firing]) -> BTreeSet<&str> {
 }
 
 /// All messages and edits. A person may do something in each minute.
-fn messages(alerts: &[Firing], person: impl Fn(&mut Phone, u64)) -> Result<Vec<Message>> {
-    let mut phone = Phone::new(9)?;
+fn messages(
+    installation: &Installation,
+    alerts: &[Firing],
+    person: impl Fn(&mut Phone, u64),
+) -> Result<Vec<Message>> {
+    let mut phone = Phone::behind(&installation.alertmanager()?, 9)?;
     for (minute, firing) in (0..).zip(alerts) {
         phone.evaluated(minute * MINUTE, firing)?;
         person(&mut phone, minute);

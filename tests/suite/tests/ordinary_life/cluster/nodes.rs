@@ -8,6 +8,7 @@ use anyhow::Result;
 use gjallarhorn_rig::dqlite::{Cluster, Kubernetes, Node};
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::process::Running;
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 
 use super::pod::Container;
 use crate::home_cluster::course::{Course, Health, What};
@@ -100,8 +101,14 @@ impl Nodes {
             let node = self.cluster.node(number)?;
             write_files(node, state)?;
             node.set_version(state.version)?;
-            self.kubernetes
-                .report(&name(number), state.version, state.is_ready)?;
+            // On a busy machine, kubectl may give up before the API server answers.
+            let report = || {
+                self.kubernetes
+                    .report(&name(number), state.version, state.is_ready)
+            };
+            until("the status of a Node", 3 * DEFAULT_TIMEOUT, || {
+                report().ok()
+            })?;
         }
         Ok(())
     }
@@ -177,6 +184,6 @@ fn shell(node: &Node, script: &str) -> Result<()> {
         .args(["-ec", &format!("cd \"$0\"; {script}")])
         .arg(node.root())
         .env("checkout", checkout())
-        .run(gjallarhorn_rig::wait::DEFAULT_TIMEOUT)
+        .run(DEFAULT_TIMEOUT)
         .map(drop)
 }

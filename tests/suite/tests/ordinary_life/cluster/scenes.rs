@@ -48,6 +48,8 @@ pub(super) fn seeded(seed: u64) -> Course {
             course = other;
         }
     }
+    // The judge ends a fault in the order of time.
+    course.scenes.sort_by_key(|scene| scene.time.start);
     // Nobody upgrades a sick cluster.
     let mut start = course.end() + 3 * MINUTE;
     for node in [2, 3, 4, 5, 1] {

@@ -1,5 +1,5 @@
-//! Prometheus and Alertmanager of kube-prometheus-stack, configured as the operator does it, and the
-//! server of the pages that are played. They run in the network of the cluster's switch.
+//! Prometheus and Alertmanager of kube-prometheus-stack, configured as the operator does it, and
+//! the server of the pages that are played. They run in the network of the cluster's switch.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::{TcpListener, TcpStream};
