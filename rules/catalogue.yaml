@@ -1006,7 +1006,7 @@ alerts:
       observed: |-
         label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
         or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)(gjallarhorn:held{alertname="KubeNodeDrained"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubeNodeDrained"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubeNodeDrained"}and <<fired>>)),"alert_id","/","node")
-        or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable)
+        or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
   KubeNodeEvicting:
     set: house
     file: kubernetes

@@ -58,7 +58,7 @@ groups:
     expr: |-
       label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
       or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"} >= 720,"alert_id","/","node")
-      or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable)
+      or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: KubeNodeDrained
@@ -99,7 +99,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
+      or gjallarhorn:current{alertname=~"KubeNodeDrained"}and on()kube_node_spec_unschedulable unless on(node)kube_node_spec_unschedulable or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
     labels:
       alert_group: gjallarhorn-microk8s
       alert_state: removed
@@ -210,7 +210,7 @@ groups:
     annotations:
       action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
       condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
-      description: The node takes no pods. A pod whose volume is on this node cannot start on another one.
+      description: These pods cannot start on another node.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.instance}}: drained node alert cleared'
       runbook_url: /runbooks/KubeNodeDrained

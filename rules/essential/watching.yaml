@@ -267,9 +267,9 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: If you have renamed the host, do nothing. Otherwise give {{stripPort $labels.instance}} its address back, and reserve it in your DHCP server.
+      action: Unless you have renamed the host, give it its address back, and reserve that in your DHCP server.
       condition: host_name_info unless topk by (job, instance) (1, count_over_time(host_name_info[1d]))
-      description: If this is another machine, its faults are reported as those of {{stripPort $labels.instance}}, which is not monitored.
+      description: If this is another machine, the right one is not monitored.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostnameChanged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: changed hostname alert cleared'
       runbook_url: /runbooks/HostnameChanged

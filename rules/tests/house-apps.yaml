@@ -54,7 +54,7 @@ tests:
               <<: *app_down
               evidence: "fault 1200 1200 AppDown/warning/web/cloud\ninterval 60"
               summary: "web/cloud: has been down for 15 min. Run kubectl -n web get pods"
-              nodes: odin
+              nodes: "odin "
       - alertname: AppDown
         eval_time: 40m
         exp_alerts:

@@ -57,7 +57,7 @@ tests:
               summary: "odin: is drained, pods with a volume on it cannot start. Run kubectl uncordon odin"
               over: "odin: drained node alert cleared"
               action: "When your work on the node is done: `kubectl uncordon odin`."
-              description: "The node takes no pods. A pod whose volume is on this node cannot start on another one."
+              description: "These pods cannot start on another node."
               condition: 'kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}'
               runbook_url: /runbooks/KubeNodeDrained
     promql_expr_test:

@@ -59,8 +59,8 @@ tests:
               evidence: "fault 4800 4800 HostnameChanged/warning/gjallarhorn-exporter/odin/pi-2\ninterval 60"
               summary: "odin: a machine called pi-2 answers at its address now. Check that address"
               over: "odin: changed hostname alert cleared"
-              action: "If you have renamed the host, do nothing. Otherwise give odin its address back, and reserve it in your DHCP server."
-              description: If this is another machine, its faults are reported as those of odin, which is not monitored.
+              action: "Unless you have renamed the host, give it its address back, and reserve that in your DHCP server."
+              description: If this is another machine, the right one is not monitored.
               condition: host_name_info unless topk by (job, instance) (1, count_over_time(host_name_info[1d]))
               runbook_url: /runbooks/HostnameChanged
     promql_expr_test:

@@ -152,8 +152,8 @@ groups:
         condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
         while: ${cordoned} and on () ${waiting_claims}
         identity: [node]
-        healthy: kube_node_spec_unschedulable
-        removed: on () kube_node_spec_unschedulable
+        healthy: kube_node_spec_unschedulable == 0 or kube_node_spec_unschedulable and on () kube_pod_info and on () ${claims}
+        removed: on () kube_node_spec_unschedulable unless on (node) kube_node_spec_unschedulable
         labels:
           severity: warning
         annotations:
@@ -164,7 +164,7 @@ groups:
           action: >-
             When your work on the node is done: `kubectl uncordon {{ $labels.instance }}`.
           description: >-
-            The node takes no pods. A pod whose volume is on this node cannot start on another one.
+            These pods cannot start on another node.
           runbook_url: /runbooks/KubeNodeDrained
 
       - alert: UpgradeUnfinished

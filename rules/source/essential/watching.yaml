@@ -197,10 +197,9 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: changed hostname alert cleared
           action: >-
-            If you have renamed the host, do nothing. Otherwise give {{ stripPort $labels.instance }} its address back, and reserve it
-            in your DHCP server.
+            Unless you have renamed the host, give it its address back, and reserve that in your DHCP server.
           description: >-
-            If this is another machine, its faults are reported as those of {{ stripPort $labels.instance }}, which is not monitored.
+            If this is another machine, the right one is not monitored.
           runbook_url: /runbooks/HostnameChanged
 
       - alert: SourceBlocked

@@ -133,7 +133,7 @@ groups:
           # app under the alert about that node, and holds it back in its maintenance.
           nodes: >-
             {{ $pods := printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app -}}
-            {{ range $i, $node := query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (${closed_nodes})` $pods $pods) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $node.Labels.node }}{{ end }}
+            {{ range query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (${closed_nodes})` $pods $pods) }}{{ .Labels.node }} {{ end }}
 
       - alert: AppUpdateFailed
         # Kubernetes gives up after ten minutes and keeps the old pods.

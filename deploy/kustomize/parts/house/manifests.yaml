@@ -906,7 +906,7 @@ spec:
             .Labels.since)}}{{end}}'
           nodes: |-
             {{$pods:=printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app -}}
-            {{range $i, $node:=query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m]) == 0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m]) == 1 or max_over_time(kube_node_spec_unschedulable[15m]) == 1)` $pods $pods)|sortByLabel "node"}}{{if $i}} {{end}}{{$node.Labels.node}}{{end}}
+            {{range query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m]) == 0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m]) == 1 or max_over_time(kube_node_spec_unschedulable[15m]) == 1)` $pods $pods)}}{{.Labels.node}} {{end}}
           over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
           runbook_url: /runbooks/AppDown
           summary: |-

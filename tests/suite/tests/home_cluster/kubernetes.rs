@@ -95,7 +95,10 @@ impl Moment<'_> {
         ));
         // A kubelet has an API server check the token of Prometheus.
         let has_api = (1..=self.course.members).any(|member| self.serves(member));
-        let page = (self.serves(node) && has_api).then(Page::default);
+        if !self.serves(node) || !has_api {
+            return Target { labels, page: None };
+        }
+        let page = Some(Page::default());
         Target { labels, page }
     }
 

@@ -15,7 +15,7 @@ pub(super) fn scrape(course: &Course, pods: &[Pod], second: u64) -> Result<BTree
     let mut targets = kubernetes::targets(course, second);
     let mut add = |node, labels, page| {
         let runs = course.health(node, second).has_pods();
-        let page = runs.then_some(page);
+        let page = if runs { Some(page) } else { None };
         targets.push(Target { labels, page });
     };
     for pod in pods {
