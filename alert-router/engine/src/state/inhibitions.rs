@@ -48,8 +48,8 @@ struct Entry {
     nodes: Option<Box<str>>,
     /// What inhibits it, or did so until this event, is a fault of a node or a cluster.
     follows_cluster: bool,
-    /// Another alert has listed it, so it may have had no message of its own.
-    was_listed: bool,
+    /// Another alert has inhibited it, so it may have had no message of its own.
+    was_inhibited: bool,
     /// It has no fresh data.
     in_doubt: bool,
     /// It has had none for minutes. It must not hide the alert that says why, nor any other that
@@ -72,10 +72,10 @@ struct Bucket {
 
 impl Bucket {
     /// Whether the rule lets one alert inhibit the other, by the times at which they began.
-    fn allows(self, source: &AlertRef, target: &AlertRef, was_listed: bool) -> bool {
+    fn allows(self, source: &AlertRef, target: &AlertRef, was_inhibited: bool) -> bool {
         let (cause, effect) = (source.key.starts_at, target.key.starts_at);
         // If one node after the other is sick, a StatefulSet lacks a pod for all that time.
-        let is_late = cause.since(effect) > BEFORE_CAUSE && !was_listed;
+        let is_late = cause.since(effect) > BEFORE_CAUSE && !was_inhibited;
         !self.compares_starts || (!is_late && effect.since(cause) <= AFTER_CAUSE)
     }
 
@@ -216,7 +216,7 @@ impl Inhibitions {
             return false;
         };
         entry.follows_cluster = follows_cluster.unwrap_or(entry.follows_cluster);
-        entry.was_listed |= source.is_some();
+        entry.was_inhibited |= source.is_some();
         if entry.inhibited_by.as_ref() == source {
             return false;
         }
@@ -270,14 +270,14 @@ impl Inhibitions {
             .get(target)
             .into_iter()
             .flat_map(|entry| &entry.target_in);
-        let was_listed = self
+        let was_inhibited = self
             .alerts
             .get(target)
-            .is_some_and(|entry| entry.was_listed);
+            .is_some_and(|entry| entry.was_inhibited);
         buckets
             .flat_map(|bucket| bucket.opposite())
             .filter(move |bucket| {
-                of_source.contains(bucket) && bucket.allows(source, target, was_listed)
+                of_source.contains(bucket) && bucket.allows(source, target, was_inhibited)
             })
     }
 
@@ -349,14 +349,14 @@ impl Inhibitions {
     ) -> impl Iterator<Item = &AlertRef> {
         let Entry {
             severity,
-            was_listed,
+            was_inhibited,
             ..
         } = *of_target;
         let sources = self.sources.get(&bucket).into_iter().flatten();
         let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
         as_severe
             .map(|(_, source)| source)
-            .filter(move |source| bucket.allows(source, target, was_listed))
+            .filter(move |source| bucket.allows(source, target, was_inhibited))
     }
 
     fn can_explain(&self, source: &AlertRef, target: &AlertRef, of_target: &Entry) -> bool {
@@ -504,7 +504,7 @@ impl Entry {
         let mut entry = Self {
             severity: alert.severity,
             absent: alert.absent,
-            was_listed: matches!(
+            was_inhibited: matches!(
                 alert.inhibition,
                 Inhibition::By { .. } | Inhibition::Over(_)
             ),
