@@ -1,6 +1,7 @@
 //! The engine: one value that changes only through [`Engine::apply`].
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use crate::apply;
 use crate::apply::format_1::Format1Event;
@@ -8,6 +9,7 @@ use crate::chain::ChainBreak;
 use crate::commands::Commands;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
+use crate::fault::{Fault, Part};
 use crate::learned::Learned;
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
 use crate::notification::Notification;
@@ -15,6 +17,7 @@ use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
 use crate::reaction::{NewReaction, OpenMessage, ReactionChange, ReactionSilence};
+use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::scrape::{Scrape, ScrapeQuestion};
 use crate::state::{Group, RestoreError, State, TrackedAlert};
@@ -167,6 +170,12 @@ impl Engine {
         self.state.names_warnings = false;
     }
 
+    /// Makes the engine announce each return of an alert, as earlier releases did, until the next
+    /// [`Event::Configured`]. This is for the replay of their events.
+    pub fn announce_every_return(&mut self) {
+        self.state.holds_returns = false;
+    }
+
     /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that
     /// its sender tries again, and apply [`Event::TableFull`] unless [`Engine::is_full`].
     pub fn has_room(&self, source: &str, webhook: &Webhook) -> bool {
@@ -309,29 +318,68 @@ impl Engine {
         self.state.open_messages(target, most)
     }
 
-    /// The silences to make in Alertmanager for a reaction. All have the same end.
-    pub fn silences_for(&self, reaction: &NewReaction, now: Timestamp) -> Vec<ReactionSilence> {
-        self.state.silences_for(reaction, now)
+    /// No silence: the engine itself keeps what a reaction mutes.
+    #[deprecated(since = "0.4.0", note = "a reaction makes no silence")]
+    pub fn silences_for(&self, _reaction: &NewReaction, _now: Timestamp) -> Vec<ReactionSilence> {
+        Vec::new()
     }
 
-    /// The id of a message, and its silences to end: the reaction was taken back, or their alerts
-    /// have ended.
+    /// The id of a message, and the silences that 0.3.0 has made for it. End them in Alertmanager,
+    /// and then apply [`ReactionChange::SilencesEnded`].
     pub fn spent_silences(
         &self,
         target: &TargetName,
-        now: Timestamp,
+        _now: Timestamp,
     ) -> Option<(String, Vec<ReactionSilence>)> {
-        self.state.spent_silences(target, now)
+        self.state.old_silences(target)
+    }
+
+    /// The warnings and critical alerts that do not ring, the most severe first. `listed` are the
+    /// alerts that Alertmanager has for this router, each with why it does not send them.
+    pub fn muted(&self, now: Timestamp, listed: &[(Alert, Option<Suppression>)]) -> Vec<Muted> {
+        render::muted::muted(&self.state, &self.policy, now, listed)
+    }
+
+    /// For how long a Watchdog alert was missing since `from`. Of several senders the worst counts.
+    pub fn unwatched(&self, from: Timestamp, now: Timestamp) -> Duration {
+        let senders = self.state.senders.values();
+        let times = senders.map(|sender| sender.unwatched(from, now, &self.policy));
+        times.max().unwrap_or_default()
+    }
+
+    /// The event that says which fault a part of the router has; `None` if that is known.
+    pub fn fault_seen(&self, part: Part, fault: Option<Fault>) -> Option<Event> {
+        let open = self.state.faults_of(part);
+        let is_known = match &fault {
+            Some(fault) => open
+                .iter()
+                .any(|(_, alert)| alert.annotations.get("summary") == Some(&fault.summary)),
+            None => open.is_empty(),
+        };
+        if is_known {
+            return None;
+        }
+        Some(Event::from(Learned {
+            fault: Some((part, fault)),
+            ..Learned::default()
+        }))
+    }
+
+    /// The event that stops a target, for [`crate::Outcome::Gone`] of a request that is no
+    /// notification.
+    pub fn target_gone(target: TargetName, reason: String) -> Event {
+        Event::from(Learned {
+            gone_target: Some((target, reason)),
+            ..Learned::default()
+        })
     }
 
     /// The event for a change of a message's reactions.
     pub fn reacted(change: ReactionChange) -> Event {
-        Event::Learned {
-            learned: Box::new(Learned {
-                reaction: Some(change),
-                ..Learned::default()
-            }),
-        }
+        Event::from(Learned {
+            reaction: Some(change),
+            ..Learned::default()
+        })
     }
 
     /// The day for which a target last got the weekly report.
@@ -341,12 +389,10 @@ impl Engine {
 
     /// The event that says that a target has got the weekly report for a day.
     pub fn weekly_report_sent(target: TargetName, day: String) -> Event {
-        Event::Learned {
-            learned: Box::new(Learned {
-                weekly_report: Some((target, day)),
-                ..Learned::default()
-            }),
-        }
+        Event::from(Learned {
+            weekly_report: Some((target, day)),
+            ..Learned::default()
+        })
     }
 
     /// When an [`Event::Clock`] will change something; `None` if there is no timer.
@@ -442,6 +488,15 @@ impl Engine {
             .senders
             .get(source)
             .is_some_and(|sender| sender.ended.is_over(alert))
+    }
+
+    /// Whether an alert of a sender ended behind a silence. Alertmanager then sends no webhook about
+    /// its return, because it believes that the router still has it.
+    pub fn ended_unsent(&self, source: &str, alert: &Alert) -> bool {
+        self.state
+            .senders
+            .get(source)
+            .is_some_and(|sender| sender.ended.was_suppressed(&alert.fingerprint))
     }
 
     /// When the Watchdog alert of a sender last arrived.

@@ -140,8 +140,8 @@ pub enum Event {
         reason: String,
     },
     /// The partner has sent notifications, or knows of an end or of what a person has done. Or
-    /// Prometheus has said whether scrape targets are up, a person has reacted to a message, or the
-    /// weekly report was sent.
+    /// Prometheus has said whether scrape targets are up, a person has reacted to a message, the
+    /// weekly report was sent, or the router has seen a fault of its own or of a target.
     Learned {
         /// Only the engine makes this, for example in [`crate::Engine::learn`].
         learned: Box<Learned>,

@@ -5,6 +5,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
+use crate::event::Event;
+use crate::fault::{Fault, Part};
 use crate::names::{AlertRef, GroupId, TargetName};
 use crate::notification::MainMessage;
 use crate::policy::Severity;
@@ -38,6 +40,20 @@ pub struct Learned {
     /// A target has got the weekly report for this day.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) weekly_report: Option<(TargetName, String)>,
+    /// A target has answered another request than a notification as if it no longer exists.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) gone_target: Option<(TargetName, String)>,
+    /// A part of the router has this fault, or none any more.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) fault: Option<(Part, Option<Fault>)>,
+}
+
+impl From<Learned> for Event {
+    fn from(learned: Learned) -> Self {
+        Self::Learned {
+            learned: Box::new(learned),
+        }
+    }
 }
 
 /// A group as it was when it was compared.

@@ -99,6 +99,7 @@ mod describe;
 mod ending;
 mod engine;
 mod event;
+mod fault;
 mod learned;
 mod names;
 pub mod notification;
@@ -121,6 +122,7 @@ pub use decision::{Decision, DecisionKind};
 pub use describe::Identity;
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Event, Outcome, Suppression};
+pub use fault::{Fault, Part};
 pub use learned::Learned;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};
@@ -133,6 +135,7 @@ pub use policy::{
 };
 pub use preview::{Preview, preview};
 pub use reaction::{NewReaction, OpenMessage, Reaction, ReactionChange, ReactionSilence};
+pub use render::muted::Muted;
 pub use render::report::Report;
 pub use render::{
     AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup,

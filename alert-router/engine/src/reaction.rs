@@ -1,7 +1,7 @@
 //! Reactions of people to messages: what the router should ask its target, and what is kept of the
 //! answers.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,8 @@ use crate::time::Timestamp;
 use crate::webhook::Labels;
 
 /// How a message says what a person can do.
-pub(crate) const HINT: &str = "React with 👀 if you are on it, or with 🔕 to silence it for a day";
+pub(crate) const HINT: &str =
+    "React with 👀 if you are on it, or with 🔕 to mute it until it is fixed";
 
 /// One firing of an alert: the hash of its fingerprint, and its start.
 pub(crate) type FiringId = (u64, Timestamp);
@@ -23,14 +24,15 @@ pub(crate) type Firings = BTreeSet<FiringId>;
 pub enum Reaction {
     /// 👀: "I'm on it".
     Acknowledge,
-    /// 🔕: a silence for [`Reaction::SILENCE`].
+    /// 🔕: "not again until it is fixed", for at most 14 days.
     Silence,
 }
 
 impl Reaction {
     /// All of them.
     pub const ALL: &[Self] = &[Self::Acknowledge, Self::Silence];
-    /// How long a silence lasts.
+    /// How long the silence of a reaction lasted in 0.3.0.
+    #[deprecated(since = "0.4.0", note = "a reaction makes no silence")]
     pub const SILENCE: Duration = Duration::from_secs(24 * 3600);
 
     /// Its emoji.
@@ -42,7 +44,7 @@ impl Reaction {
     }
 }
 
-/// A message about an open group, as it is at one time.
+/// A message to which a person can react, as it is at one time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenMessage {
     /// Its id at the target.
@@ -73,9 +75,8 @@ impl OpenMessage {
     /// A target does not say when a person has reacted. So an alert that an edit has added since
     /// then counts as not seen.
     pub fn new_reaction(&self, reaction: Reaction, last_read: Option<&Self>) -> NewReaction {
-        let seen = last_read
-            .map_or(&self.shown_first, |last| &last.shown)
-            .clone();
+        let mut seen = self.shown_first.clone();
+        seen.extend(last_read.into_iter().flat_map(|last| &last.shown));
         NewReaction {
             group: self.group.clone(),
             message: self.id.clone(),
@@ -85,7 +86,7 @@ impl OpenMessage {
     }
 }
 
-/// A silence in Alertmanager that a reaction has made for one alert.
+/// A silence in Alertmanager that 0.3.0 has made for a reaction to one alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReactionSilence {
     /// The labels of the alert.
@@ -99,8 +100,7 @@ pub struct ReactionSilence {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ReactionChange {
-    /// A person has reacted, and the router has made these silences. Without any, 🔕 only pauses the
-    /// reminders.
+    /// A person has reacted. Only events of 0.3.0 have silences.
     Added(NewReaction, Vec<ReactionSilence>),
     /// The reaction to the message with this id was taken back.
     Removed(String, Reaction),
@@ -108,6 +108,34 @@ pub enum ReactionChange {
     SilencesEnded(String, Vec<ReactionSilence>),
     /// The message with this id no longer exists.
     Deleted(String),
+    /// A person has ended the mutes of this group on its page.
+    Unmuted(GroupId),
+}
+
+/// What a 🔕 covers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Mute {
+    pub(crate) until: Timestamp,
+    /// By the hash of the fingerprint. A worse alert, or one about another subject, has another.
+    pub(crate) alerts: BTreeMap<u64, MutedAlert>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct MutedAlert {
+    pub(crate) stage: Stage,
+    /// `None` while it fires.
+    pub(crate) ended_at: Option<Timestamp>,
+}
+
+/// How often a muted alert has come back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Stage {
+    /// Never.
+    First,
+    /// It is critical, and back for the first time. This firing rings and reminds.
+    Back,
+    /// It keeps returning.
+    Returning,
 }
 
 /// A message whose reactions are read. Two routers tell each other of these.
@@ -123,8 +151,11 @@ pub(crate) struct WatchedMessage {
     /// The alerts that it showed when it was posted.
     pub(crate) shown: Firings,
     pub(crate) reactions: BTreeSet<Reaction>,
-    /// The alerts whose reminders its reactions should pause.
+    /// The alerts whose reminders its 👀 should pause.
     pub(crate) acknowledged: Firings,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) mute: Option<Mute>,
+    /// Those of 0.3.0 that are not ended yet.
     pub(crate) silences: Vec<ReactionSilence>,
     pub(crate) confirmation: Option<String>,
 }

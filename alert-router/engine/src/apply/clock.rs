@@ -202,6 +202,7 @@ impl State {
                 .watchdogs
                 .iter_mut()
                 .chain(&mut sender.without_rules_since)
+                .chain(sender.gaps.iter_mut().flatten())
                 .for_each(shift);
             sender
                 .heartbeats
@@ -303,6 +304,7 @@ impl Group {
                 shift(&mut message.updated_at);
             }
         }
+        self.mutes_mut().for_each(|mute| mute.shift(by_ms));
         self.shift_history(by_ms);
     }
 }

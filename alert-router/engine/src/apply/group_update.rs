@@ -6,6 +6,7 @@ use super::changes::{Change, Changes};
 use super::doubt::Doubts;
 use super::evidence::Reading;
 use super::merge::{self, Effect, Lookup, Merge};
+use super::returns::QuietReturns;
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::describe;
@@ -23,19 +24,24 @@ pub(super) struct GroupUpdate<'a, 'c> {
     pub(super) id: &'a GroupId,
     /// When the engine was first started.
     pub(super) first_event_at: Timestamp,
+    /// Whether an alert may return without a new message.
+    pub(super) holds_returns: bool,
     /// What the alerts prove.
     pub(super) readings: &'a [Reading<'a>],
 }
 
 impl GroupUpdate<'_, '_> {
     pub(super) fn run(mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) {
+        group.expire_mutes(self.context.at);
+        let quiet = self.quiet_returns(group, alerts);
         let mut changes = Changes {
-            opened: self.open_if_firing(group, alerts, is_finished),
+            opened: self.open_if_firing(group, alerts, &quiet, is_finished),
             ..Changes::default()
         };
         self.merge(group, alerts, &mut changes);
         let doubts = self.record_readings(group);
         group.link_successors(self.context.at);
+        quiet.mark(self.context, self.id, group);
         // Only now, because `merge` needs the time of the end to recognise late copies.
         group.closed_at = group.closed_at.filter(|_| !group.open);
         group.alerts.shrink_to_fit();
@@ -69,9 +75,26 @@ impl GroupUpdate<'_, '_> {
         merge::effect(group, lookup, alert, self.first_event_at, self.context.at)
     }
 
+    fn quiet_returns(&self, group: &mut Group, alerts: &[&Alert]) -> QuietReturns {
+        // Nothing can return to a new group.
+        if !self.holds_returns || group.episode == 0 {
+            return QuietReturns::default();
+        }
+        let lookup = Lookup::new(group);
+        let mut beginning = alerts.to_vec();
+        beginning.retain(|alert| self.effect(group, &lookup, alert).begins());
+        QuietReturns::find(self.context, group, &lookup.history, &beginning)
+    }
+
     /// Opens a closed group if an alert fires that did not fire before, or if the group is stale
     /// and an alert still fires. Returns whether a new episode begins.
-    fn open_if_firing(&mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) -> bool {
+    fn open_if_firing(
+        &mut self,
+        group: &mut Group,
+        alerts: &[&Alert],
+        quiet: &QuietReturns,
+        is_finished: bool,
+    ) -> bool {
         if group.open {
             return false;
         }
@@ -84,18 +107,23 @@ impl GroupUpdate<'_, '_> {
         if new.is_empty() && !still_fires {
             return false;
         }
-        // Late copies and flapping continue the last episode, so that its message is edited.
+        // Late copies, flapping and quiet returns continue the last episode, so that its message is
+        // edited.
         let history = &lookup.history;
         let is_held = |alert: &&&Alert| {
             history
                 .held_until(&alert_key(alert), group.closed_at, self.context.at)
                 .is_some()
         };
-        let all_held = !group.stale && new.iter().all(is_held);
+        let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));
+        let all_held = !group.stale && new.iter().all(|one| quiet.contains(one) || is_held(&one));
         (group.open, group.stale) = (true, false);
+        group.last_ending = None;
         // An episode also continues if a target was not sent all of it.
         if group.episode > 0 && (!is_finished || all_held) {
-            group.reopened_revision = group.revision + 1;
+            if !all_quiet {
+                group.reopened_revision = group.revision + 1;
+            }
             // A finished group has forgotten its alerts, and the one that returns may not be the
             // one that the subject names.
             if group.alerts.is_empty() {

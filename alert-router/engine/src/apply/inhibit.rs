@@ -269,7 +269,7 @@ impl State {
             self.inhibitions.is_critical(alert) && held_until(source) > held_until(alert)
         };
         let would_hide = |source: &AlertRef| {
-            let is_muted = |group: &Group| group.is_acknowledged() || group.suppression.is_some();
+            let is_muted = |group: &Group| group.is_quiet(at) || group.suppression.is_some();
             let is_later = alert.key.starts_at.since(source.key.starts_at) > LATER;
             self.inhibitions.is_critical_and_new_to(alert, source)
                 && (is_later || self.groups.get(&source.group).is_some_and(is_muted))

@@ -86,7 +86,7 @@ impl Merge {
         firings.retain(|index| {
             let earlier = &mut group.alerts[*index];
             earlier.superseded |= !earlier.firing;
-            let replaced = !earlier.firing && earlier.fired_revision <= self.sent_to_all;
+            let replaced = !earlier.firing && !earlier.is_unsent(self.sent_to_all);
             if replaced {
                 self.replaced.insert(*index);
             }
@@ -111,8 +111,7 @@ impl Merge {
             index += 1;
             !self.replaced.contains(&(index - 1))
         });
-        let is_needed =
-            |alert: &TrackedAlert| alert.firing || alert.fired_revision > self.sent_to_all;
+        let is_needed = |alert: &TrackedAlert| alert.firing || alert.is_unsent(self.sent_to_all);
         let mut dropped = remove_least_important(&mut group.alerts, max_alerts.max(1), is_needed);
         dropped.retain(is_needed);
         let is_new = |alert: &&TrackedAlert| self.new.contains(&alert.key);

@@ -5,7 +5,8 @@
 //! applies a webhook to its group, `merge` merges one of its alerts, `successor` finds the alert
 //! that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which
 //! alerts another one explains, `own_alerts` makes the router's own alerts, `silence` those about a
-//! broken chain, `reminder` decides about reminders, and `table` keeps the index of the groups.
+//! broken chain, `reminder` decides about reminders, `returns` about alerts that are back without a
+//! message, and `table` keeps the index of the groups.
 //! `evidence` reads a webhook for what it proves, `unknown` decides about alerts without fresh
 //! data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has, with
 //! the answers that `scrape` stores. `moved` follows an alert whose exporter has a new pod.
@@ -28,6 +29,7 @@ mod own_alerts;
 mod partner;
 mod reaction;
 mod reminder;
+mod returns;
 mod scrape;
 mod silence;
 mod successor;
@@ -133,6 +135,12 @@ pub(crate) fn apply(
             state.learn_scrapes(context, learned);
             state.learn_reactions(context, learned);
             state.weekly_reports.extend(learned.weekly_report.clone());
+            if let Some((target, reason)) = &learned.gone_target {
+                state.target_gone(context, target, reason);
+            }
+            if let Some((part, fault)) = &learned.fault {
+                state.report_fault(context, *part, fault.as_ref());
+            }
         }
         Event::Clock => state.tick(context),
     }
@@ -150,6 +158,7 @@ impl State {
     ) {
         let (at, policy) = (context.at, context.policy);
         (self.started_at, self.knows_unknown) = (at, true);
+        self.holds_returns = true;
         self.begin_to_name_warnings();
         for target in targets {
             let target_state = self.target_states.entry(target.clone()).or_insert_with(|| {

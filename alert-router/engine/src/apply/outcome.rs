@@ -216,7 +216,12 @@ impl State {
         }
     }
 
-    fn target_gone(&mut self, context: &mut Context<'_>, target: &TargetName, reason: &str) {
+    pub(super) fn target_gone(
+        &mut self,
+        context: &mut Context<'_>,
+        target: &TargetName,
+        reason: &str,
+    ) {
         if let Some(state) = self.target_states.get_mut(target) {
             state.stop_reason = Some(reason.to_owned());
             state.not_before = context.at.after(retry::STOPPED);

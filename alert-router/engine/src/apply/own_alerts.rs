@@ -1,15 +1,16 @@
 //! Alerts about the router's own state: unreadable webhooks, stopped targets, a full table of
-//! groups, and those of `silence` and `partner`. They are processed like the alerts of a webhook.
-//! No sender repeats them, so a timer repeats the critical ones.
+//! groups, its configuration and its disk, and those of `silence` and `partner`. They are processed
+//! like the alerts of a webhook. No sender repeats them, so a timer repeats the critical ones.
 
 use std::time::Duration;
 
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::ending::Ending;
+use crate::fault::{Fault, Part};
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
-use crate::state::{Group, OWN_SOURCE, State};
+use crate::state::{Group, OWN_SOURCE, State, TrackedAlert};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Status, Webhook};
@@ -231,6 +232,53 @@ impl State {
                 self.describe_silence(context, &sender);
             }
         }
+    }
+
+    /// The alerts that fire about a part of the router, with their groups. The name of the machine
+    /// may have changed since they began.
+    pub(crate) fn faults_of(&self, part: Part) -> Vec<(&GroupId, &TrackedAlert)> {
+        let mut found = Vec::new();
+        for id in &self.index.own_alerts {
+            let firing = self.groups.get(id).into_iter().flat_map(Group::firing);
+            let named =
+                firing.filter(|alert| alert.labels.get("alertname") == Some(part.alertname()));
+            found.extend(named.map(|alert| (id, alert)));
+        }
+        found
+    }
+
+    /// Raises the alert about a part of the router, or with `None` ends it.
+    pub(super) fn report_fault(
+        &mut self,
+        context: &mut Context<'_>,
+        part: Part,
+        fault: Option<&Fault>,
+    ) {
+        let Some(fault) = fault else {
+            let open = self.faults_of(part).into_iter();
+            let ids: Vec<GroupId> = open.map(|(id, _)| id.clone()).collect();
+            let at = context.at;
+            return self.judge(context, &ids, |alert, doubts| {
+                doubts.end(
+                    alert,
+                    (Ending::Recovered, at),
+                    "the router sees that it works",
+                    at,
+                );
+            });
+        };
+        let alert = OwnAlert {
+            name: part.alertname(),
+            severity: Severity::Critical,
+            // The partner may have the same fault, which is another one.
+            about: format!("{}/{}", part.alertname(), fault.host),
+            summary: fault.summary.clone(),
+            action: fault.action.clone(),
+            resolved: fault.over.clone(),
+            description: Some(&fault.description),
+            host: Some(&fault.host),
+        };
+        self.receive_own_alert(context, &alert, Status::Firing);
     }
 
     /// Says until when a host is under maintenance, or with `None` that it no longer is.

@@ -1,8 +1,10 @@
 //! A person has reacted to a message, or has taken that back.
 
+use std::time::Duration;
+
 use super::Context;
+use super::reminder::ACKNOWLEDGED;
 use crate::decision::DecisionKind;
-use crate::event::Suppression;
 use crate::learned::{Learned, next_version};
 use crate::names::GroupId;
 use crate::notification::{Kind, Notification, NotifiedGroup};
@@ -11,12 +13,18 @@ use crate::reaction::{
 };
 use crate::state::{Group, State, TrackedAlert, watched};
 use crate::text::day_and_time;
+use crate::time::Timestamp;
+
+/// The longest time for which a 🔕 holds.
+const LONGEST_MUTE: Duration = Duration::from_secs(14 * 24 * 3600);
 
 impl State {
     /// Applies what the router or its partner has read.
     pub(super) fn learn_reactions(&mut self, context: &mut Context<'_>, learned: &Learned) {
         if let Some(targets) = &learned.reaction_targets {
             self.reaction_targets.clone_from(targets);
+            // Nobody could take these back.
+            self.end_mutes(context, |_, message| !targets.contains(&message.target));
         }
         for (id, message) in &learned.watched {
             self.update_group(context.policy, id, |group| {
@@ -32,8 +40,10 @@ impl State {
                 self.end_silences(context, message, ended)
             }
             Some(ReactionChange::Deleted(message)) => {
+                self.end_mutes(context, |_, watched| watched.id == *message);
                 self.update_message(context, message, |message| message.is_over = true);
             }
+            Some(ReactionChange::Unmuted(group)) => self.end_mutes(context, |id, _| id == group),
             None => {}
         }
     }
@@ -73,9 +83,19 @@ impl State {
         self.update_message(context, &new.message, |message| {
             is_new = message.reactions.insert(new.reaction) && !message.is_over;
             message.silences.extend_from_slice(silences);
-            message.acknowledged.extend(&new.seen);
         });
-        if is_new && let Some(effect) = self.mute(context, new, silences) {
+        // Silences become a mute once they are ended.
+        if !is_new || !silences.is_empty() {
+            return;
+        }
+        let effect = match new.reaction {
+            Reaction::Acknowledge => self.acknowledge_seen(context, new),
+            Reaction::Silence => {
+                let until = context.at.after(LONGEST_MUTE);
+                self.mute(context, &new.message, &new.seen, until)
+            }
+        };
+        if let Some(effect) = effect {
             let confirmation = format!("{} {effect}", new.reaction.emoji());
             self.update_message(context, &new.message, |message| {
                 message.confirmation = Some(confirmation)
@@ -83,105 +103,119 @@ impl State {
         }
     }
 
-    /// Marks the group as silenced or acknowledged, if the person has seen enough of it. Returns
-    /// what the reaction has done.
+    /// Pauses the reminders of the group, if the person has seen enough of it. Returns what the
+    /// reaction has done.
+    fn acknowledge_seen(&mut self, context: &mut Context<'_>, new: &NewReaction) -> Option<String> {
+        let id = self.update_message(context, &new.message, |message| {
+            message.acknowledged.extend(&new.seen);
+        })?;
+        let group = self.groups.get(&id).filter(|group| group.open)?;
+        if !group.is_acknowledged_by_reactions() {
+            let effect = "reminders go on for the other alerts. React to their message too";
+            self.record_step(context, &id, DecisionKind::Acknowledged, effect.to_owned());
+            return Some(effect.to_owned());
+        }
+        self.acknowledge(context, &id);
+        let until = context.at.after(ACKNOWLEDGED);
+        let until = day_and_time(until, context.at, &context.policy.zone);
+        Some(format!("somebody is on it, no reminders until {until}"))
+    }
+
+    /// Mutes the alerts that a person has seen in a message. Returns what that has done.
     fn mute(
         &mut self,
         context: &mut Context<'_>,
-        new: &NewReaction,
-        silences: &[ReactionSilence],
+        message: &str,
+        seen: &Firings,
+        until: Timestamp,
     ) -> Option<String> {
-        let (id, group) = (
-            &new.group,
-            self.groups.get(&new.group).filter(|group| group.open)?,
-        );
-        let (is_seen, firing) = (group.is_acknowledged_by_reactions(), group.firing().count());
-        let until = day_and_time(
-            context.at.after(Reaction::SILENCE),
-            context.at,
-            &context.policy.zone,
-        );
-        let effect = match silences.first() {
-            Some(first) if group.is_silenced_by_reactions() => {
-                self.suppress(context, id, Some(Suppression::Silenced(first.until)));
-                return Some(format!("silenced until {until}"));
-            }
-            Some(_) => {
-                // Alertmanager still repeats a warning of the group, which would cause a reminder
-                // of the silenced critical alert.
-                if is_seen {
-                    self.acknowledge(context, id);
-                }
-                format!(
-                    "{} of {firing} alerts silenced until {until}",
-                    silences.len()
-                )
-            }
-            None if is_seen && new.reaction == Reaction::Acknowledge => {
-                self.acknowledge(context, id);
-                return Some(format!("somebody is on it, no reminders until {until}"));
-            }
-            None if is_seen => {
-                self.acknowledge(context, id);
-                format!("no silence was made, but no reminders until {until}")
-            }
-            None => "reminders go on for the other alerts. React to their message too".to_owned(),
+        let id = self.update_message(context, message, |_| {})?;
+        let mute = self.groups.get(&id)?.new_mute(seen, until)?;
+        self.update_message(context, message, |message| message.mute = Some(mute));
+        let group = self.groups.get(&id)?;
+        let until = day_and_time(until, context.at, &context.policy.zone);
+        let effect = if group.open && group.muted_until().is_none() {
+            format!("some alerts are muted until {until}. The others are not")
+        } else {
+            format!("muted until it is fixed, or until {until}")
         };
-        self.record_step(context, id, DecisionKind::Acknowledged, effect.clone());
+        self.record_mute(context, &id, effect.clone());
         Some(effect)
     }
 
-    /// The silences end later, when Alertmanager has answered.
+    /// Ends the mutes of some messages.
+    fn end_mutes(
+        &mut self,
+        context: &mut Context<'_>,
+        is_meant: impl Fn(&GroupId, &WatchedMessage) -> bool,
+    ) {
+        let mut messages = Vec::new();
+        for (id, group) in self.groups.iter() {
+            let muting = group.watched.iter().filter(|one| one.mute.is_some());
+            messages.extend(
+                muting
+                    .filter(|one| is_meant(id, one))
+                    .map(|one| one.id.clone()),
+            );
+        }
+        for message in messages {
+            let id = self.update_message(context, &message, |message| {
+                message.mute = None;
+                message.confirmation = Some("🔕 no longer holds".to_owned());
+            });
+            if let Some(id) = id {
+                self.record_mute(context, &id, "a 🔕 no longer holds".to_owned());
+            }
+        }
+    }
+
+    fn record_mute(&mut self, context: &mut Context<'_>, id: &GroupId, text: String) {
+        if self.groups.get(id).is_some_and(|group| group.open) {
+            return self.record_step(context, id, DecisionKind::Suppressed, text);
+        }
+        // A finished group has forgotten its alerts, so its message cannot be made again.
+        let decision = context.log.record(DecisionKind::Suppressed, text);
+        decision.group(id).alerts([]);
+    }
+
     fn remove_reaction(&mut self, context: &mut Context<'_>, message: &str, reaction: Reaction) {
+        if reaction == Reaction::Silence {
+            self.end_mutes(context, |_, watched| watched.id == message);
+        }
         let mut resumes_reminders = false;
         let id = self.update_message(context, message, |message| {
             message.reactions.remove(&reaction);
-            let other_pauses = match reaction {
-                Reaction::Acknowledge => {
-                    message.reactions.contains(&Reaction::Silence) && message.silences.is_empty()
-                }
-                Reaction::Silence => message.reactions.contains(&Reaction::Acknowledge),
-            };
-            if !other_pauses {
+            // In 0.3.0 a 🔕 could pause the reminders too.
+            if !message.reactions.contains(&Reaction::Acknowledge) {
                 resumes_reminders = !message.acknowledged.is_empty();
                 message.acknowledged.clear();
             }
             message.confirmation = Some(format!("{} was taken back. {HINT}", reaction.emoji()));
         });
-        if let Some(id) = id.filter(|_| resumes_reminders) {
+        if resumes_reminders && let Some(id) = id {
             self.unacknowledge(context, &id);
         }
     }
 
+    /// Silences of 0.3.0 were ended. While their reaction stands, a mute takes their place for the
+    /// day that the person was promised.
     fn end_silences(
         &mut self,
         context: &mut Context<'_>,
         message: &str,
         ended: &[ReactionSilence],
     ) {
-        let forget = |message: &mut WatchedMessage| {
-            message.silences.retain(|silence| !ended.contains(silence))
-        };
-        let Some(id) = self.update_message(context, message, forget) else {
-            return;
-        };
-        let Some(group) = self.groups.get(&id) else {
-            return;
-        };
-        let was_shown = ended
-            .iter()
-            .any(|silence| group.suppression == Some(Suppression::Silenced(silence.until)));
-        let firing = group.firings_at(group.revision);
-        let frees_alert = ended.iter().any(|silence| firing.contains(&silence.firing));
-        if was_shown && (frees_alert || !group.open) {
-            self.suppress(context, &id, None);
-        } else if frees_alert && group.suppression.is_none() {
-            self.record_step(
-                context,
-                &id,
-                DecisionKind::Suppressed,
-                "no longer silenced in Alertmanager".to_owned(),
-            );
+        let mut stands = false;
+        self.update_message(context, message, |message| {
+            message.silences.retain(|silence| !ended.contains(silence));
+            stands = message.reactions.contains(&Reaction::Silence) && !message.is_over;
+        });
+        if stands
+            && let Some(until) = ended.iter().map(|silence| silence.until).max()
+            && until > context.at
+        {
+            let seen = ended.iter().map(|silence| silence.firing).collect();
+            self.mute(context, message, &seen, until);
         }
     }
 }
@@ -206,6 +240,8 @@ impl Group {
                     .map(TrackedAlert::firing_id)
                     .collect()
             }
+            // A 🔕 on the message about an end covers the returns.
+            _ if !self.open => self.alerts.iter().map(TrackedAlert::firing_id).collect(),
             _ => self.firings_at(notified.revision),
         };
         let message = WatchedMessage {
@@ -217,19 +253,16 @@ impl Group {
             shown,
             reactions: [].into(),
             acknowledged: Firings::new(),
+            mute: None,
             silences: Vec::new(),
             confirmation: None,
         };
         watched::insert(&mut self.watched, &message);
     }
 
-    /// A new episode begins. Of the old messages only those are kept whose silences must still be
-    /// ended.
+    /// A new episode begins. Of the old messages only those are kept that still mute something.
     pub(super) fn stop_watching(&mut self) {
-        self.watched.retain(|message| !message.silences.is_empty());
-        self.watched
-            .iter_mut()
-            .for_each(|message| message.is_over = true);
+        self.watched.retain(WatchedMessage::mutes);
     }
 
     /// Whether reactions are about all alerts that decide about the reminders: the most severe
@@ -245,11 +278,5 @@ impl Group {
         self.uninhibited()
             .filter(|alert| alert.severity == severity)
             .all(|alert| seen.contains(&alert.firing_id()))
-    }
-
-    fn is_silenced_by_reactions(&self) -> bool {
-        let silences = self.watched.iter().flat_map(|message| &message.silences);
-        self.firings_at(self.revision)
-            .is_subset(&silences.map(|silence| silence.firing).collect())
     }
 }

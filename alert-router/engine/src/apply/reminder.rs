@@ -14,7 +14,7 @@ use crate::text::duration;
 use crate::time::Timestamp;
 
 /// How long "I'm on it" holds reminders back.
-const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
+pub(super) const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
 
 impl Group {
     /// Makes a reminder due when a webhook repeats the group and the interval has passed since the
@@ -32,6 +32,7 @@ impl Group {
         let (at, policy) = (context.at, context.policy);
         self.acknowledged_at
             .take_if(|since| at.since(*since) >= ACKNOWLEDGED);
+        self.expire_mutes(at);
         let is_dropped = |alert: &TrackedAlert| {
             policy.routes.can_drop() && policy.drops(&alert.labels.to_labels())
         };
@@ -40,7 +41,7 @@ impl Group {
             .any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
         let severity = self.severity();
         let may_remind =
-            self.open && still_reported && severity > Severity::Info && !self.is_acknowledged();
+            self.open && still_reported && severity > Severity::Info && !self.is_quiet(at);
         let Some(last_message) = self.last_message_at().filter(|_| may_remind) else {
             return;
         };
@@ -72,7 +73,20 @@ impl Group {
         Some(acknowledged.map_or(due, |since| due.max(since.after(ACKNOWLEDGED))))
     }
 
-    fn last_message_at(&self) -> Option<Timestamp> {
+    /// Whether a person needs no reminder. A group has one for all its alerts, so the most severe
+    /// ones decide.
+    pub(super) fn is_quiet(&self, at: Timestamp) -> bool {
+        let severity = self.severity();
+        let is_quiet =
+            |alert: &TrackedAlert| self.mute_of(alert).is_some() || alert.held_return(at).is_some();
+        let mut worst = self
+            .uninhibited()
+            .filter(|alert| alert.severity == severity)
+            .peekable();
+        self.is_acknowledged() || (worst.peek().is_some() && worst.all(is_quiet))
+    }
+
+    pub(super) fn last_message_at(&self) -> Option<Timestamp> {
         let deliveries = self
             .delivery_states
             .values()
@@ -113,7 +127,7 @@ impl Group {
         else {
             return;
         };
-        let is_unheard = self.heard_revision < refused.revision && !self.is_acknowledged();
+        let is_unheard = self.heard_revision < refused.revision && !self.is_quiet(context.at);
         if !self.open || self.severity() < Severity::Critical || !is_unheard {
             return;
         }

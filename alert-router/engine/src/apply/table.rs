@@ -35,9 +35,11 @@ impl State {
 
     /// Puts a group back. Of a finished group only the history of its alerts is kept.
     pub(super) fn put_back(&mut self, policy: &Policy, id: GroupId, mut group: Group) {
+        group.record_muted_ends();
         let unsent = self.unsent_targets(&id, &group, policy);
         let finished = self.index.add(&id, &group, &unsent);
         if finished && !group.stale {
+            group.last_ending = Some(group.ending());
             group.alerts = Vec::new();
             group.timeline = Vec::new();
             // Nothing is sent any more to a target that got nothing, such as one that was sent the

@@ -121,8 +121,9 @@ impl State {
             .alerts
             .iter()
             .filter(|alert| !alert.firing && keys.contains(&alert.key));
-        for alert in ended.filter(|alert| alert.certainty.is_some()) {
-            sender.ended.record(alert);
+        let was_suppressed = group.suppression.is_some();
+        for alert in ended.filter(|alert| alert.certainty.is_some() || was_suppressed) {
+            sender.ended.record(alert, was_suppressed);
         }
     }
 

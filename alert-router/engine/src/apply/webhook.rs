@@ -203,6 +203,7 @@ impl State {
             received,
             id,
             first_event_at,
+            holds_returns: self.holds_returns,
             readings,
         }
         .run(&mut group, alerts, is_finished);
@@ -272,20 +273,20 @@ impl State {
         known
     }
 
-    /// The known group that a webhook is about: the one with its group key, or else an open one
-    /// with the same labels and a common alert.
+    /// The known group that a webhook is about: the one with its group key, or an open one with the
+    /// same labels and a common alert.
     fn known_group(&self, source: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
         let id = group_id(source, webhook);
-        if self.groups.contains_key(&id) {
-            return Some(id);
-        }
-        if let Some(known) = self
-            .aliases
-            .get(&id)
-            .filter(|known| self.groups.contains_key(known))
+        let by_key = self
+            .groups
+            .get_key_value(&id)
+            .or_else(|| self.groups.get_key_value(self.aliases.get(&id)?));
+        if let Some((id, group)) = by_key
+            && group.open
         {
-            return Some(known.clone());
+            return Some(id.clone());
         }
+        // The alert may be open in a group that was made from Alertmanager's API.
         let fingerprints: BTreeSet<&str> = alerts.iter().map(|alert| &*alert.fingerprint).collect();
         let has_common_alert = |group: &Group| {
             group
@@ -300,7 +301,8 @@ impl State {
                 .get(id)
                 .is_some_and(|group| group.open && has_common_alert(group))
         };
-        same_labels.take(MAX_COMPARED).find(is_same).cloned()
+        let open = same_labels.take(MAX_COMPARED).find(is_same);
+        open.or(by_key.map(|(id, _)| id)).cloned()
     }
 
     fn record_receiver(&mut self, received: &ReceivedWebhook<'_>) {
@@ -330,7 +332,7 @@ impl State {
             format!("the Watchdog alert of {source} arrived"),
         );
         if let Some(sender) = self.senders.get_mut(source) {
-            sender.record_watchdog(context.at);
+            sender.record_watchdog(context.at, context.policy);
         }
     }
 }

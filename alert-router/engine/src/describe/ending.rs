@@ -24,6 +24,7 @@ impl Group {
             .filter(counts)
             .map(TrackedAlert::ending)
             .max()
+            .or(self.last_ending)
             .unwrap_or_default()
     }
 

@@ -32,16 +32,21 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
         ..Learned::default()
     };
     learned.maintenance.sort_by_key(|(_, order)| order.version);
-    for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
+    let may_learn = |group: &Group| group.open || !group.watched.is_empty();
+    for (id, group) in state.groups.iter().filter(|(_, group)| may_learn(group)) {
         for known in view.groups(id, group) {
-            learned
-                .acknowledged
-                .extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
             learned.watched.extend(
                 messages(group, known)
                     .into_iter()
                     .map(|found| (id.clone(), found)),
             );
+            // Only a 🔕 outlasts an episode.
+            if !group.open {
+                continue;
+            }
+            learned
+                .acknowledged
+                .extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
             learned
                 .ended
                 .extend(end(state, group, known).map(|found| (at(id, group), found)));
@@ -84,10 +89,8 @@ fn messages(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
         let is_relevant = match group.watched.iter().find(|own| own.id == theirs.id) {
             Some(own) => !own.is_over,
             None => {
-                !theirs.is_over
-                    && group
-                        .firing()
-                        .any(|alert| theirs.shown.contains(&alert.firing_id()))
+                let is_shown = |alert: &TrackedAlert| theirs.shown.contains(&alert.firing_id());
+                !theirs.is_over && (theirs.mute.is_some() || group.firing().any(is_shown))
             }
         };
         if is_relevant {

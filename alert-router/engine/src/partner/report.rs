@@ -272,6 +272,8 @@ impl Knowledge {
                 .iter_mut()
                 .flat_map(|acknowledgement| &mut acknowledgement.since);
             since.chain(&mut group.closed_at).for_each(shift);
+            let mutes = group.watched.iter_mut().flat_map(|one| &mut one.mute);
+            mutes.for_each(|mute| mute.shift(by_ms));
             for sent in group.targets.values_mut() {
                 let message = sent
                     .message

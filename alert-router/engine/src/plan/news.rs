@@ -12,10 +12,6 @@ use crate::time::Timestamp;
 /// A warning that joins waits this long after the last message about its group, so that those that
 /// follow share its message.
 const JOIN_INTERVAL: Duration = Duration::from_secs(120);
-/// A warning that joins is named at once so many times within a day.
-const DAILY_JOINS: usize = 4;
-/// After that it must fire for this long.
-const REPEATED_WAIT: Duration = Duration::from_secs(4 * 3600);
 
 /// The firing alerts that no message up to the revision `announced` has named. An info alert counts
 /// only if it opens the group again.
@@ -37,28 +33,18 @@ pub(super) fn news(group: &Group, announced: u64) -> Vec<&TrackedAlert> {
 }
 
 /// From when on warnings that have joined an open group may cause a message.
-pub(super) fn warnings_ready_at(
-    group: &Group,
-    delivery: &DeliveryState,
-    warnings: &[&TrackedAlert],
-) -> Timestamp {
-    let history = group.history_by_alert();
-    let ready_at =
-        |alert: &&TrackedAlert| match history.repeats(&alert.key.fingerprint).count > DAILY_JOINS {
-            true => alert.changed_at.after(REPEATED_WAIT),
-            false => held_until(alert),
-        };
+pub(super) fn warnings_ready_at(delivery: &DeliveryState, warnings: &[&TrackedAlert]) -> Timestamp {
     let after_last_message = delivery.last_message_at().map(|at| at.after(JOIN_INTERVAL));
     warnings
         .iter()
-        .map(ready_at)
+        .map(|alert| held_until(alert))
         .min()
         .max(after_last_message)
         .unwrap_or_default()
 }
 
-/// Until when an alert causes no message: it flaps, may be a late copy, or waits for one that
-/// explains it.
+/// Until when an alert causes no message: it keeps returning, may be a late copy, or waits for one
+/// that explains it.
 pub(super) fn held_until(alert: &TrackedAlert) -> Timestamp {
     alert
         .held_until

@@ -337,7 +337,7 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
         }
         Some(Severity::Critical) => Some(about(Kind::Joined, Severity::Critical, group, &news)),
         Some(worst) => {
-            let ready_at = news::warnings_ready_at(group, delivery, &news);
+            let ready_at = news::warnings_ready_at(delivery, &news);
             // A reminder names the warnings too. It does not wait for them, and does not lose its
             // severity to them.
             let reminder =
@@ -383,7 +383,8 @@ fn data_message(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
         .data_sent_at
         .map(|at| at.after(DATA_INTERVAL))
         .unwrap_or_default();
-    let is_muted = group.is_inhibited() || group.suppression.is_some();
+    let is_muted =
+        group.is_inhibited() || group.suppression.is_some() || group.muted_until().is_some();
     (has_changed && !is_muted).then(|| Pending {
         ready_at,
         ..Pending::new(Kind::Data, group.severity(), group.changed_at)

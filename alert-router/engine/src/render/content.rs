@@ -225,6 +225,10 @@ fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
             Suppression::Inhibited => "Inhibited in Alertmanager".to_owned(),
         });
     }
+    if let Some(until) = group.muted_until() {
+        let until = day_and_time(until, now, &policy.zone);
+        omissions.push(format!("Muted with 🔕 until it is fixed, or until {until}"));
+    }
     if group.truncated_alerts > 0 {
         omissions.push(format!(
             "{} more alerts were left out by the sender",

@@ -42,7 +42,10 @@ pub struct GroupDetails {
     pub is_own: bool,
     /// Why Alertmanager sends nothing about it. A silence may outlast the episode.
     pub suppression: Option<Suppression>,
-    /// Its first alerts. The very first is the one whose texts a message shows.
+    /// The latest end of a 🔕 on one of its messages. That may outlast the episode too.
+    pub muted_until: Option<Timestamp>,
+    /// Its first alerts, until every target was sent its end. The very first is the one whose texts
+    /// a message shows.
     pub alerts: Vec<AlertDetails>,
     /// How many more alerts it has.
     pub more_alerts: usize,
@@ -150,6 +153,11 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
         unknown: unknown::description(group).filter(|_| group.open),
         is_own: group.source == OWN_SOURCE,
         suppression: group.suppression,
+        muted_until: group
+            .mutes()
+            .filter(|mute| mute.lasts(now))
+            .map(|mute| mute.until)
+            .max(),
         more_alerts: alerts.len().saturating_sub(MAX_ALERTS),
         alerts: alerts
             .into_iter()

@@ -32,7 +32,7 @@ pub(super) const fn mark(severity: Severity) -> &'static str {
     }
 }
 
-/// The mark of alerts that Alertmanager does not send, because they are silenced.
+/// The mark of alerts that are silenced or muted.
 const SUPPRESSED: &str = "⏸️";
 /// The mark of a resolved alert.
 pub(super) const RESOLVED: &str = "✅";
@@ -64,7 +64,7 @@ pub(super) fn group_mark(group: &Group) -> &'static str {
     match (group.open, group.stale) {
         _ if group.is_notice() => MAINTENANCE,
         (true, _) if group.unknown_since().is_some() => UNKNOWN,
-        (true, _) if group.suppression.is_some() => SUPPRESSED,
+        (true, _) if group.suppression.is_some() || group.muted_until().is_some() => SUPPRESSED,
         (true, _) => mark(group.severity()),
         (false, true) => mark(Severity::Warning),
         (false, false) if group.has_recovered() => RESOLVED,
@@ -345,11 +345,19 @@ pub(super) fn closed_title(group: &Group) -> String {
     }
     match group.ending() {
         Ending::Recovered => {
-            rule_text(group).unwrap_or_else(|| format!("Over: {}", describe::subject(group)))
+            rule_text(group).unwrap_or_else(|| format!("Over: {}", subject(group)))
         }
-        Ending::Removed => format!("Removed: {}", describe::subject(group)),
-        Ending::NoLongerReported => format!("No longer reported: {}", describe::subject(group)),
+        Ending::Removed => format!("Removed: {}", subject(group)),
+        Ending::NoLongerReported => format!("No longer reported: {}", subject(group)),
     }
+}
+
+/// What a group is about. A finished one has forgotten its alerts.
+pub(super) fn subject(group: &Group) -> String {
+    if group.alerts.is_empty() && !group.subject.is_empty() {
+        return group.subject.clone();
+    }
+    describe::subject(group)
 }
 
 /// The rule's text for the end, if all alerts of the group have the same.

@@ -18,6 +18,7 @@ mod line;
 mod links;
 mod mail;
 mod message;
+pub(crate) mod muted;
 mod push;
 pub(crate) mod report;
 mod unknown;
@@ -115,9 +116,9 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
     };
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
-    content.hint = state
-        .takes_reactions(notification)
-        .then_some(reaction::HINT);
+    if state.takes_reactions(notification) && !content.resolved {
+        content.hint = Some(reaction::HINT);
+    }
     let note = match policy.is_pair() {
         true => "possibly repeated: the other router may have sent it too".to_owned(),
         false => "possibly repeated: an earlier try may have arrived".to_owned(),
@@ -150,7 +151,7 @@ pub struct FiringGroup {
     pub episode: u64,
     /// A person works on the alerts.
     pub acknowledged: bool,
-    /// Why Alertmanager sends none of its alerts at the moment.
+    /// Why Alertmanager sends none of its alerts at the moment. A 🔕 counts as a silence.
     pub suppression: Option<Suppression>,
     /// The host that all its alerts are about.
     pub host: Option<String>,
@@ -191,7 +192,10 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 maintenance_until: group.maintenance_until,
                 episode: group.episode,
                 acknowledged: group.is_acknowledged(),
-                suppression: group.suppression,
+                suppression: group
+                    .muted_until()
+                    .map(Suppression::Silenced)
+                    .or(group.suppression),
                 host: describe::group_host(group),
                 shared_labels: shared_labels(group),
                 unknown_since: group.unknown_since(),

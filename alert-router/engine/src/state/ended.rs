@@ -31,6 +31,9 @@ struct Ended {
     evaluated: Timestamp,
     /// A person has closed it.
     by_person: bool,
+    /// It ended behind a silence, so Alertmanager has not sent its end.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    was_suppressed: bool,
     /// When health or the removal of its thing was seen, by the sender's clock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     proven_at: Option<Timestamp>,
@@ -42,7 +45,7 @@ impl EndedAlerts {
     }
 
     /// Remembers an end.
-    pub(crate) fn record(&mut self, alert: &TrackedAlert) {
+    pub(crate) fn record(&mut self, alert: &TrackedAlert, was_suppressed: bool) {
         let by_person = alert
             .certainty
             .as_ref()
@@ -54,6 +57,7 @@ impl EndedAlerts {
             starts_at: alert.senders_start(),
             evaluated: alert.newest_evidence(),
             by_person,
+            was_suppressed,
             proven_at,
         };
         self.insert(&alert.key.fingerprint, ended);
@@ -66,6 +70,7 @@ impl EndedAlerts {
             starts_at: copy.starts_at,
             evaluated: Timestamp::default(),
             by_person: false,
+            was_suppressed: false,
             proven_at: None,
         };
         self.insert(&copy.fingerprint, ended);
@@ -83,6 +88,13 @@ impl EndedAlerts {
             }
         }
         self.0.insert(fingerprint.to_owned(), ended);
+    }
+
+    /// Whether the last end of an alert was behind a silence.
+    pub(crate) fn was_suppressed(&self, fingerprint: &str) -> bool {
+        self.0
+            .get(fingerprint)
+            .is_some_and(|ended| ended.was_suppressed)
     }
 
     /// The alert fires again.

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::firing::Firing;
 use super::{DeliveryState, OWN_SOURCE, TrackedAlert};
+use crate::ending::Ending;
 use crate::event::Suppression;
 use crate::learned::End;
 use crate::names::{AlertKey, DeliveryId, TargetName};
@@ -41,6 +42,9 @@ pub(crate) struct Group {
     /// form a thread.
     pub(crate) subject: String,
     pub(crate) alerts: Vec<TrackedAlert>,
+    /// How the episode ended, once its alerts are forgotten.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) last_ending: Option<Ending>,
     /// Alerts that were not stored, because the group is full.
     pub(crate) dropped_alerts: u64,
     /// Alerts that the sender left out of its webhook.
@@ -191,7 +195,7 @@ impl Group {
     /// The alerts that are new to a target that was sent the group up to `sent_revision`.
     pub(crate) fn unsent_alerts(&self, sent_revision: u64) -> Vec<AlertKey> {
         let is_unsent =
-            |alert: &&TrackedAlert| alert.fired_revision > sent_revision && !alert.announced_before;
+            |alert: &&TrackedAlert| alert.is_unsent(sent_revision) && !alert.announced_before;
         self.alerts
             .iter()
             .filter(is_unsent)

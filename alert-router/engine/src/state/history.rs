@@ -64,6 +64,19 @@ impl HistoryByAlert {
         }
     }
 
+    /// How often the alert with this [`alert_hash`] has fired.
+    pub(crate) fn count(&self, alert: u64) -> usize {
+        self.0.get(&alert).map_or(0, Vec::len)
+    }
+
+    /// How often an alert has fired within the day before `at`.
+    pub(crate) fn within_day(&self, fingerprint: &str, at: Timestamp) -> usize {
+        let firings = self.firings(fingerprint).iter();
+        firings
+            .filter(|firing| at.since(firing.received_at) < DAY)
+            .count()
+    }
+
     /// Whether an alert has fired so often within the last hour that it is flapping.
     fn is_flapping(&self, fingerprint: &str, at: Timestamp) -> bool {
         let last_hour = self
@@ -97,6 +110,12 @@ impl Group {
             by_alert.0.entry(firing.alert).or_default().push(*firing);
         }
         by_alert
+    }
+
+    /// Whether an alert has fired more than once.
+    pub(crate) fn has_returned(&self) -> bool {
+        let mut seen = BTreeSet::new();
+        self.history.iter().any(|firing| !seen.insert(firing.alert))
     }
 
     /// The [`alert_hash`] and the start of each firing in the history, the oldest first.

@@ -15,6 +15,7 @@ pub(crate) mod heartbeat;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
+mod mute;
 pub(crate) mod outage;
 pub(crate) mod partner;
 mod rules_by_name;
@@ -71,6 +72,9 @@ pub(crate) struct State {
     /// so in the state and the events of an earlier release.
     #[serde(default)]
     pub(crate) names_warnings: bool,
+    /// An alert may return without a new message. Not so in the events of an earlier release.
+    #[serde(default)]
+    pub(crate) holds_returns: bool,
     /// The end of an alert without evidence waits until Prometheus has said whether its scrape
     /// target is up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -101,6 +105,9 @@ pub(crate) struct SenderState {
     /// When its Watchdog alert arrived the last few times, the newest last.
     #[serde(default)]
     pub(crate) watchdogs: Vec<Timestamp>,
+    /// The last times in which its Watchdog alert was missing for too long: start and end.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) gaps: Vec<[Timestamp; 2]>,
     /// There is an alert about its silence.
     pub(crate) silent: bool,
     /// Since when only Watchdog alerts of other projects arrive, although this project's is
@@ -149,10 +156,28 @@ impl SenderState {
     }
 
     /// The Watchdog alert has arrived.
-    pub(crate) fn record_watchdog(&mut self, at: Timestamp) {
+    pub(crate) fn record_watchdog(&mut self, at: Timestamp, policy: &Policy) {
+        const MAX_GAPS: usize = 64;
+        self.gaps.extend(self.open_gap(at, policy));
+        self.gaps.drain(..self.gaps.len().saturating_sub(MAX_GAPS));
         self.watchdogs.push(at);
         let old = self.watchdogs.len().saturating_sub(WATCHDOGS);
         self.watchdogs.drain(..old);
+    }
+
+    /// The time since its last Watchdog alert, if that is too long.
+    fn open_gap(&self, at: Timestamp, policy: &Policy) -> Option<[Timestamp; 2]> {
+        let last = *self.watchdogs.last()?;
+        if at.since(last) <= self.watchdog_timeout(policy) {
+            return None;
+        }
+        Some([last, at])
+    }
+
+    /// For how long its Watchdog alert was missing between two times.
+    pub(crate) fn unwatched(&self, from: Timestamp, now: Timestamp, policy: &Policy) -> Duration {
+        let gaps = self.gaps.iter().copied().chain(self.open_gap(now, policy));
+        gaps.map(|[start, end]| end.since(start.max(from))).sum()
     }
 
     fn watchdog_intervals(&self) -> impl Iterator<Item = Duration> {

@@ -56,6 +56,9 @@ pub(crate) struct TrackedAlert {
     /// It fires again with the same start, and every target was sent it before. It is not listed as
     /// new again.
     pub(crate) announced_before: bool,
+    /// It is back, and no target needs a message about that: it is muted, or keeps returning.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_quiet_return: bool,
     /// The same alert fires with a later start, so webhooks about this firing are outdated.
     pub(crate) superseded: bool,
     /// The sender's last complete webhook did not contain it. It may be silenced or inhibited, so
@@ -125,6 +128,7 @@ impl TrackedAlert {
             fired_revision: revision,
             continues: None,
             announced_before: false,
+            is_quiet_return: false,
             superseded: false,
             absent: false,
             was_listed: false,
@@ -193,6 +197,20 @@ impl TrackedAlert {
         self.ended_at = None;
         self.fired_revision = revision;
         self.continues = None;
+        self.is_quiet_return = false;
+    }
+
+    /// Whether a target that was sent its group up to `sent_revision` must still hear of it.
+    pub(crate) fn is_unsent(&self, sent_revision: u64) -> bool {
+        self.fired_revision > sent_revision && !self.is_quiet_return
+    }
+
+    /// Until when it causes no message because it keeps returning, if that is after `at`.
+    pub(crate) fn held_return(&self, at: Timestamp) -> Option<Timestamp> {
+        if !self.is_quiet_return {
+            return None;
+        }
+        self.held_until.filter(|until| *until > at)
     }
 
     /// The revision from which on a message names what it is about.

@@ -1,16 +1,12 @@
-//! The messages whose reactions are read, and the silences that these have made.
+//! The messages whose reactions are read.
 
 use std::cmp::Reverse;
 
 use super::history::alert_hash;
 use super::{Group, State, TrackedAlert};
-use crate::event::Suppression;
 use crate::names::TargetName;
 use crate::notification::{Kind, Notification};
-use crate::reaction::{
-    FiringId, Firings, NewReaction, OpenMessage, Reaction, ReactionSilence, WatchedMessage,
-};
-use crate::time::Timestamp;
+use crate::reaction::{FiringId, Firings, OpenMessage, ReactionSilence, WatchedMessage};
 
 /// The most messages of a group that are kept: its main message and the reminders of a day.
 const MAX_WATCHED: usize = 7;
@@ -31,8 +27,14 @@ pub(crate) fn insert(all: &mut Vec<WatchedMessage>, new: &WatchedMessage) {
     if all.len() > MAX_WATCHED {
         let oldest_short = all
             .iter()
-            .rposition(|message| !message.is_main && message.silences.is_empty());
+            .rposition(|message| !message.is_main && !message.mutes());
         all.remove(oldest_short.unwrap_or(MAX_WATCHED));
+    }
+}
+
+impl WatchedMessage {
+    pub(crate) fn mutes(&self) -> bool {
+        self.mute.is_some() || !self.silences.is_empty()
     }
 }
 
@@ -49,6 +51,11 @@ impl Group {
             .filter(|alert| alert.fired_revision <= revision)
             .map(TrackedAlert::firing_id)
             .collect()
+    }
+
+    /// Whether a reaction to one of its messages can change anything.
+    fn takes_reactions(&self) -> bool {
+        self.open || self.mutes().next().is_some() || self.has_returned()
     }
 
     /// The revision that a message shows, if it is the one that this router edits.
@@ -68,16 +75,19 @@ impl State {
             .and_then(|notified| self.groups.get(&notified.group));
         self.reaction_targets.contains(&notification.attempt.target)
             && !matches!(notification.kind, Kind::Digest(_))
-            && group.is_some_and(|group| group.open && !group.is_notice())
+            && group.is_some_and(|group| group.takes_reactions() && !group.is_notice())
     }
 
-    /// The messages about open groups. Those to which a person is most likely to react come first.
+    /// The messages that take reactions. Those to which a person is most likely to react come first.
     pub(crate) fn open_messages(&self, target: &TargetName, most: usize) -> Vec<OpenMessage> {
         if !self.reaction_targets.contains(target) {
             return Vec::new();
         }
         let mut all = Vec::new();
-        for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
+        for (id, group) in self.groups.iter() {
+            if group.watched.is_empty() || !group.takes_reactions() {
+                continue;
+            }
             let watched = group
                 .watched
                 .iter()
@@ -85,7 +95,7 @@ impl State {
             for (newer, message) in watched.enumerate() {
                 let is_in_use = newer == 0 || message.is_main || !message.reactions.is_empty();
                 all.push((
-                    Reverse((is_in_use, group.severity(), &message.id)),
+                    Reverse((is_in_use, group.open, group.severity(), &message.id)),
                     id,
                     group,
                     message,
@@ -109,49 +119,13 @@ impl State {
         open.collect()
     }
 
-    /// The silences that a reaction asks for. Alertmanager does not have the router's own alerts,
-    /// and a longer silence stays.
-    pub(crate) fn silences_for(&self, new: &NewReaction, now: Timestamp) -> Vec<ReactionSilence> {
-        let until = now.after(Reaction::SILENCE);
-        let Some(group) = self.groups.get(&new.group) else {
-            return Vec::new();
-        };
-        let has_longer =
-            matches!(group.suppression, Some(Suppression::Silenced(end)) if end > until);
-        if new.reaction != Reaction::Silence || group.is_own() || has_longer {
-            return Vec::new();
-        }
-        let seen = group
-            .firing()
-            .filter(|alert| new.seen.contains(&alert.firing_id()));
-        seen.map(|alert| ReactionSilence {
-            labels: alert.labels.to_labels(),
-            until,
-            firing: alert.firing_id(),
-        })
-        .collect()
-    }
-
-    /// The id of a message, and those of its silences that must end. One that outlasted its alert
-    /// would hide the next firing.
-    pub(crate) fn spent_silences(
+    /// The id of a message, and the silences that 0.3.0 has made for it.
+    pub(crate) fn old_silences(
         &self,
         target: &TargetName,
-        now: Timestamp,
     ) -> Option<(String, Vec<ReactionSilence>)> {
-        let all = self
-            .groups
-            .values()
-            .flat_map(|group| group.watched.iter().map(move |message| (group, message)));
-        let mut with_silences =
-            all.filter(|(_, message)| message.target == *target && !message.silences.is_empty());
-        with_silences.find_map(|(group, message)| {
-            let mut spent = message.silences.clone();
-            if group.open && !message.is_over && message.reactions.contains(&Reaction::Silence) {
-                let firing = group.firings_at(group.revision);
-                spent.retain(|silence| silence.until <= now || !firing.contains(&silence.firing));
-            }
-            (!spent.is_empty()).then(|| (message.id.clone(), spent))
-        })
+        let mut all = self.groups.values().flat_map(|group| &group.watched);
+        let message = all.find(|one| one.target == *target && !one.silences.is_empty())?;
+        Some((message.id.clone(), message.silences.clone()))
     }
 }

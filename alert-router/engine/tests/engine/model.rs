@@ -125,7 +125,7 @@ struct Model {
     /// Groups with a critical that no attempt was made to tell, per target, and from when on it may
     /// be told.
     urgent: BTreeMap<(TargetName, GroupId), Timestamp>,
-    /// Alerts that another one explained.
+    /// Alerts that another one explained, or that needed no message.
     explained: BTreeSet<(GroupId, AlertKey)>,
     /// The things that a message with a sound has named to a target since they last began to fail.
     named: BTreeSet<(TargetName, String)>,
@@ -199,6 +199,10 @@ impl Model {
                 (DecisionKind::Delivered | DecisionKind::DeadLetter, Some(target)) => {
                     self.settled
                         .insert((target.clone(), group.clone(), key.clone()));
+                }
+                // A warning that keeps returning is back without a message.
+                (DecisionKind::Suppressed, _) if key.fingerprint.contains("warning") => {
+                    self.explained.insert((group.clone(), key.clone()));
                 }
                 (DecisionKind::Inhibited, _) => {
                     self.explained.insert((group.clone(), key.clone()));

@@ -272,7 +272,7 @@ fn the_message_of_the_morning_counts_and_names_what_is_new() {
 }
 
 #[test]
-fn a_warning_that_comes_and_goes_beside_another_rings_a_few_times_and_again_if_it_stays() {
+fn a_warning_that_comes_and_goes_beside_another_rings_twice_and_again_if_it_stays() {
     for minutes in [3, 20] {
         let mut world = standing(policy(), &[app("wiki")]);
         let firing = |world: &World| Alert {
@@ -288,7 +288,7 @@ fn a_warning_that_comes_and_goes_beside_another_rings_a_few_times_and_again_if_i
                 .receive(hook("a", &[app("wiki"), over(&flapping)]))
                 .wait(minutes * MINUTE);
         }
-        assert_eq!(count, 4, "every {minutes} minutes");
+        assert_eq!(count, 2, "every {minutes} minutes");
         world.receive(hook("a", &[app("wiki"), firing(&world)]));
         let lines = rings(world.wait(4 * HOUR));
         assert!(

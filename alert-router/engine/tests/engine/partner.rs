@@ -706,29 +706,14 @@ fn the_standby_knows_the_messages_of_the_primary_and_their_reactions() {
         reactions::open(&standby.world)[0].reactions,
         [Reaction::Silence].into()
     );
-    assert_eq!(
-        standby
-            .world
-            .engine
-            .spent_silences(&discord(), standby.world.now),
-        None
-    );
+    assert_eq!(reactions::muted(&standby.world).len(), 1);
     assert_eq!(standby.world.engine.learn(&standby.view), None);
     pair.routers[PRIMARY].runs = false;
-    let standby = &pair
-        .receive("g", &[over(&critical("tank"))])
-        .run(60)
-        .routers[STANDBY]
-        .world;
-    assert_eq!(
-        standby
-            .engine
-            .spent_silences(&discord(), standby.now)
-            .unwrap()
-            .1
-            .len(),
-        1
-    );
+    let standby = &mut pair.run(60).routers[STANDBY].world;
+    standby
+        .wait(5 * HOUR)
+        .receive(hook("g", &[critical("tank")]));
+    assert!(!standby.deliver_all(&discord()).contains(&Kind::Reminder));
 }
 
 #[test]

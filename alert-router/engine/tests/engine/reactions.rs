@@ -1,6 +1,7 @@
 //! A reaction mutes what its message showed, and nothing else.
 
 use gjallarhorn_engine::{Alert, Engine, Kind, OpenMessage, Reaction, ReactionChange};
+use serde_json::json;
 
 use crate::support::*;
 
@@ -27,34 +28,21 @@ fn message(world: &World, id: &str) -> OpenMessage {
         .unwrap()
 }
 
-/// Returns the pools that are silenced.
 pub(crate) fn react(
     world: &mut World,
     id: &str,
     reaction: Reaction,
     last_read: Option<&OpenMessage>,
-) -> Vec<String> {
+) {
     let new = message(world, id).new_reaction(reaction, last_read);
-    let silences = world.engine.silences_for(&new, world.now);
-    let pools = silences
-        .iter()
-        .map(|silence| silence.labels["pool"].clone())
-        .collect();
-    world.apply(&Engine::reacted(ReactionChange::Added(new, silences)));
-    pools
+    world.apply(&Engine::reacted(ReactionChange::Added(new, Vec::new())));
 }
 
-/// Returns the pools whose silences end.
-fn end_silences(world: &mut World) -> Vec<String> {
-    let Some((id, spent)) = world.engine.spent_silences(&discord(), world.now) else {
-        return Vec::new();
-    };
-    let pools = spent
-        .iter()
-        .map(|silence| silence.labels["pool"].clone())
-        .collect();
-    world.apply(&Engine::reacted(ReactionChange::SilencesEnded(id, spent)));
-    pools
+/// Why each entry of the list of what is muted is on it.
+pub(crate) fn muted(world: &World) -> Vec<String> {
+    let all = world.engine.muted(world.now, &[]).into_iter();
+    all.map(|muted| format!("{} ({})", muted.text, muted.why))
+        .collect()
 }
 
 fn reminds(world: &mut World, alerts: &[Alert]) -> bool {
@@ -67,10 +55,9 @@ fn reminds(world: &mut World, alerts: &[Alert]) -> bool {
 
 #[test]
 fn a_reaction_to_a_reminder_pauses_the_next_until_it_is_taken_back() {
-    // No silence is made here, as for an alert of Grafana.
     for (reaction, words) in [
         (Reaction::Acknowledge, "👀 somebody is on it"),
-        (Reaction::Silence, "🔕 no silence"),
+        (Reaction::Silence, "🔕 muted until it is fixed"),
     ] {
         let tank = [critical("tank")];
         let mut world = told(&tank);
@@ -104,7 +91,7 @@ fn a_reaction_to_a_reminder_pauses_the_next_until_it_is_taken_back() {
 #[test]
 fn an_alert_that_joined_since_the_last_read_is_not_muted() {
     let both = [critical("tank"), critical("usb")];
-    for (was_read_since, silenced) in [(false, &["tank"][..]), (true, &["tank", "usb"])] {
+    for was_read_since in [false, true] {
         let mut world = told(&both[..1]);
         let before = message(&world, "m1");
         assert_eq!(
@@ -121,15 +108,12 @@ fn an_alert_that_joined_since_the_last_read_is_not_muted() {
         };
         react(&mut world, "m1", Reaction::Acknowledge, Some(&last_read));
         assert_eq!(reminds(&mut world, &both), !was_read_since);
-        assert_eq!(
-            react(&mut world, "m1", Reaction::Silence, Some(&last_read)),
-            silenced
-        );
+        react(&mut world, "m1", Reaction::Silence, Some(&last_read));
         assert_eq!(
             world.engine.firing_groups()[0].suppression.is_some(),
             was_read_since
         );
-        assert_eq!(react(&mut world, "m2", Reaction::Silence, None), ["usb"]);
+        react(&mut world, "m2", Reaction::Silence, None);
         assert!(world.engine.firing_groups()[0].suppression.is_some());
     }
 }
@@ -142,44 +126,138 @@ fn a_standing_warning_does_not_remind_of_a_silenced_critical_alert() {
         .wait(60)
         .receive(hook("g", &both))
         .deliver_all(&discord());
-    assert_eq!(react(&mut world, "m2", Reaction::Silence, None), ["tank"]);
-    assert!(!reminds(&mut world, &both[..1]));
+    react(&mut world, "m2", Reaction::Silence, None);
+    assert!(!reminds(&mut world, &both));
 }
 
 #[test]
-fn a_silence_ends_with_its_alert_and_a_later_episode_is_not_muted() {
-    let (tank, usb) = (critical("tank"), critical("usb"));
-    let mut world = told(&[tank.clone(), usb.clone()]);
-    react(&mut world, "m1", Reaction::Silence, None);
-    let late = message(&world, "m1").new_reaction(Reaction::Acknowledge, None);
-    assert_eq!(end_silences(&mut world), [""; 0]);
+fn a_mute_holds_for_fourteen_days_and_an_acknowledgement_for_one() {
+    for alert in [critical("tank"), warning("tank")] {
+        for (reaction, days) in [(Reaction::Acknowledge, 1), (Reaction::Silence, 14)] {
+            let alerts = [alert.clone()];
+            let mut world = told(&alerts);
+            react(&mut world, "m1", reaction, None);
+            assert_eq!(muted(&world).len(), 1);
+            let quiet = (1..200).take_while(|_| {
+                world.engine = Engine::restore(policy(), &world.engine.checkpoint()).unwrap();
+                !reminds(world.configure(), &alerts)
+            });
+            assert_eq!(quiet.count() + 1, days * 6, "{reaction:?}");
+            assert_eq!(muted(&world), [""; 0]);
+        }
+    }
+}
+
+/// Lets an alert fire for ten minutes, and then stay away. Returns how often it rang.
+fn come_and_go(world: &mut World, alert: &Alert, away: u64) -> usize {
+    let firing = Alert {
+        starts_at: world.now,
+        ..alert.clone()
+    };
+    let mut rings = 0;
+    for (alert, seconds) in [(firing.clone(), 10 * MINUTE), (over(&firing), away)] {
+        let kinds = world.receive(hook("g", &[alert])).deliver_all(&discord());
+        rings += kinds
+            .iter()
+            .filter(|kind| ![Kind::Edit, Kind::Resolved].contains(kind))
+            .count();
+        world.deliver_all(&mail());
+        world.wait(seconds);
+    }
+    rings
+}
+
+#[test]
+fn a_mute_on_a_message_about_a_return_covers_the_next_returns_until_the_alert_stays_away() {
+    let tank = critical("tank");
+    let mut world = told(&[]);
     assert_eq!(
-        end_silences(
-            world
-                .wait(60)
-                .receive(hook("g", &[tank.clone(), over(&usb)]))
-        ),
-        ["usb"]
+        [0; 2].map(|_| come_and_go(&mut world, &tank, 30 * MINUTE)),
+        [1, 1]
     );
+    let newest = open(&world).remove(0).id;
+    react(&mut world, &newest, Reaction::Silence, None);
+    assert!(muted(&world)[0].starts_with("odin: pool tank DEGRADED (over, 🔕 stands until "));
+    assert!((0..100).all(|_| come_and_go(&mut world, &tank, 30 * MINUTE) == 0));
+    assert_eq!(come_and_go(&mut world, &critical("usb"), 24 * HOUR), 1);
+    assert_eq!(muted(&world), [""; 0]);
+    assert_eq!(come_and_go(&mut world, &tank, 0), 1);
+}
+
+#[test]
+fn a_critical_alert_that_seemed_repaired_rings_again_and_a_worse_one_too() {
+    let mut world = told(&[warning("tank")]);
+    react(&mut world, "m1", Reaction::Silence, None);
+    let worse = [over(&warning("tank")), critical("tank")];
+    let kinds = world
+        .wait(HOUR)
+        .receive(hook("g", &worse))
+        .deliver_all(&discord());
+    assert!(kinds.contains(&Kind::Escalated), "{kinds:?}");
+    assert!(reminds(&mut world, &worse[1..]));
+
+    let newest = open(&world).remove(0).id;
+    react(&mut world, &newest, Reaction::Silence, None);
+    assert!(!reminds(&mut world, &worse[1..]));
     world
-        .wait(60)
-        .receive(hook("g", &[over(&tank)]))
+        .receive(hook("g", &[over(&critical("tank"))]))
         .deliver_all(&discord());
     world.deliver_all(&mail());
-    assert_eq!(open(&world), []);
+    assert_eq!(come_and_go(world.wait(HOUR), &critical("tank"), HOUR), 1);
+}
 
-    let again = [alert("ZfsPoolDegraded", "critical", "tank", 3600)];
+#[test]
+fn a_voltage_drop_every_50_minutes_rings_at_most_twice_a_day() {
+    let mut world = told(&[]);
+    let drop = alert("PiUndervoltage", "warning", "", 0);
+    let rings: Vec<usize> = (0..4 * 29)
+        .map(|_| come_and_go(&mut world, &drop, 40 * MINUTE))
+        .collect();
+    // 28 drops begin within one day.
+    let most = rings.windows(28).map(|day| day.iter().sum::<usize>()).max();
     assert_eq!(
-        world
-            .wait(HOUR)
-            .receive(hook("g", &again))
-            .deliver_all(&discord()),
-        [Kind::Firing]
+        (most, rings.iter().sum::<usize>()),
+        (Some(2), 5),
+        "{rings:?}"
     );
-    world.apply(&Engine::reacted(ReactionChange::Added(late, Vec::new())));
-    assert_eq!(end_silences(&mut world), ["tank"]);
-    assert_eq!(open(&world).len(), 1);
-    assert!(reminds(&mut world, &again));
+}
+
+#[test]
+fn the_page_and_the_configuration_end_a_mute() {
+    let tank = [critical("tank")];
+    for is_page in [true, false] {
+        let mut world = told(&tank);
+        react(&mut world, "m1", Reaction::Silence, None);
+        let group = world.engine.firing_groups().remove(0).id;
+        world.apply(&match is_page {
+            true => Engine::reacted(ReactionChange::Unmuted(group)),
+            false => world.engine.read_reactions(Vec::new()).unwrap(),
+        });
+        assert!(reminds(&mut world, &tank));
+    }
+}
+
+#[test]
+fn a_silence_of_the_last_release_is_ended_and_its_day_stays_quiet() {
+    let tank = [critical("tank")];
+    let mut world = told(&tank);
+    let new = message(&world, "m1").new_reaction(Reaction::Silence, None);
+    let firing = serde_json::to_value(&new).unwrap()["seen"][0].take();
+    let until = world.now.0 + 24 * 3_600_000;
+    let silence = json!({"labels": tank[0].labels, "until": until, "firing": firing});
+    let silences = vec![serde_json::from_value(silence).unwrap()];
+    world.apply(&Engine::reacted(ReactionChange::Added(
+        new,
+        silences.clone(),
+    )));
+    let spent = world.engine.spent_silences(&discord(), world.now);
+    assert_eq!(spent, Some(("m1".to_owned(), silences.clone())));
+    world.apply(&Engine::reacted(ReactionChange::SilencesEnded(
+        "m1".into(),
+        silences,
+    )));
+    assert_eq!(world.engine.spent_silences(&discord(), world.now), None);
+    assert_eq!((0..10).position(|_| reminds(&mut world, &tank)), Some(5));
 }
 
 #[test]

@@ -220,6 +220,12 @@ impl Alertmanager {
             .is_some_and(|alert| alert.ends_at > Some(now))
     }
 
+    /// The alerts of its API that are for a person.
+    pub(super) fn firing(&self, now: Timestamp) -> impl Iterator<Item = &Alert> {
+        let alerts = self.alerts.values();
+        alerts.filter(move |alert| alert.fingerprint != WATCHDOG && alert.ends_at > Some(now))
+    }
+
     pub(super) fn silenced_until(&self, fingerprint: &str, now: Timestamp) -> Option<Timestamp> {
         self.silences
             .get(fingerprint)

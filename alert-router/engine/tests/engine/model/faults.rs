@@ -1,7 +1,9 @@
 //! Faults come and go, people hold messages back, data is missing, and every program and target
 //! fails. Whatever happens:
 //!
-//! - each critical fault that nobody has muted rings on some target in bounded time;
+//! - each critical fault that nobody has muted rings on some target in bounded time, also beside a
+//!   warning or another subject that a 🔕 mutes;
+//! - the status has something that is wrong while Alertmanager has the alert of a fault;
 //! - no message has a ✅ for a fault that the router has heard of and that still stands, unless a
 //!   silence hides it.
 
@@ -9,8 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    Alert, DecisionKind, DeliveryId, Draft, Event, GroupId, Importance, InhibitRule, Matcher, Next,
-    Notification, Outcome, Policy, QuietHours, Suppression, Timestamp,
+    Alert, DecisionKind, DeliveryId, Draft, Engine, Event, GroupId, Importance, InhibitRule,
+    Matcher, Next, Notification, Outcome, Policy, QuietHours, Reaction, ReactionChange, Severity,
+    Suppression, Timestamp,
 };
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -46,6 +49,8 @@ enum Step {
     Silence(usize, u64),
     /// "I'm on it" for a thing's group.
     Acknowledge(usize),
+    /// 🔕 on the newest message that names a thing.
+    Mute(usize),
     Maintenance(usize, u64),
     /// From now on a target answers so.
     Target(usize, Answer),
@@ -79,6 +84,7 @@ fn steps() -> impl Strategy<Value = Step> {
         1 => Just(Step::RouterRestart),
         2 => (thing(), minutes()).prop_map(|(thing, minutes)| Step::Silence(thing, minutes)),
         2 => thing().prop_map(Step::Acknowledge),
+        4 => thing().prop_map(Step::Mute),
         2 => (thing(), minutes()).prop_map(|(thing, minutes)| Step::Maintenance(thing, minutes)),
         3 => (0..2usize, answers).prop_map(|(target, answer)| Step::Target(target, answer)),
         12 => minutes().prop_map(Step::Wait),
@@ -105,6 +111,10 @@ struct House {
     /// The alerts that have rung since they last began for the router, or that a person has seen
     /// and acknowledged.
     rung: BTreeSet<String>,
+    /// The things that each message named when it was posted, by its id.
+    posted: BTreeMap<String, Vec<String>>,
+    /// The things that were named by a message with a 🔕.
+    muted: BTreeSet<String>,
     /// Whether the router lists [`EXPLAINED`] under its cause.
     is_explained: bool,
     /// Since when each fault could have rung.
@@ -131,12 +141,21 @@ impl House {
             heard: BTreeSet::new(),
             groups: BTreeMap::new(),
             rung: BTreeSet::new(),
+            posted: BTreeMap::new(),
+            muted: BTreeSet::new(),
             is_explained: false,
             waiting: BTreeMap::new(),
             missed: BTreeSet::new(),
             story: Vec::new(),
         };
         house.apply(&house.journal.engine.configured());
+        house.apply(
+            &house
+                .journal
+                .engine
+                .read_reactions(vec![discord()])
+                .unwrap(),
+        );
         house.prometheus.started = Some(START);
         house.wait(10);
         house
@@ -212,6 +231,7 @@ impl House {
                     .insert(name(thing), after(minutes)),
             ),
             Step::Acknowledge(thing) => self.acknowledge(thing),
+            Step::Mute(thing) => self.mute(thing),
             Step::Maintenance(thing, minutes) => {
                 self.maintenance.insert(THINGS[thing].2, after(minutes));
                 self.apply(&Event::Maintenance {
@@ -237,6 +257,20 @@ impl House {
         self.rung
             .extend(group.alerts.into_iter().map(|key| key.fingerprint));
         self.apply(&Event::Acknowledged { group: group.id });
+    }
+
+    fn mute(&mut self, thing: usize) {
+        let mut messages = self
+            .journal
+            .engine
+            .open_messages(&discord(), 100)
+            .into_iter();
+        let Some(message) = messages.find(|one| self.posted[&one.id].contains(&name(thing))) else {
+            return;
+        };
+        self.muted.extend(self.posted[&message.id].clone());
+        let new = message.new_reaction(Reaction::Silence, None);
+        self.apply(&Engine::reacted(ReactionChange::Added(new, Vec::new())));
     }
 
     fn wait(&mut self, minutes: u64) {
@@ -271,6 +305,7 @@ impl House {
             }
             (0..2).for_each(|target| self.deliver(target));
             self.check_rings();
+            self.check_status();
         }
     }
 
@@ -370,6 +405,14 @@ impl House {
 
     fn take(&mut self, notification: &Notification, draft: &Draft) -> Outcome {
         let push = draft.push();
+        if notification.edits.is_none() {
+            let text = format!("{}\n{}", push.title, push.text);
+            let named = (0..THINGS.len())
+                .map(name)
+                .filter(|name| text.contains(name));
+            self.posted
+                .insert(notification.seed.clone(), named.collect());
+        }
         if notification.edits.is_none() && push.importance != Importance::Low {
             let text = format!("{}\n{}", push.title, push.text);
             let open: Vec<&str> = text
@@ -429,6 +472,31 @@ impl House {
         }
     }
 
+    /// The status says "Nothing is wrong" unless a group fires, or an alert is in no message.
+    fn check_status(&self) {
+        let engine = &self.journal.engine;
+        let firing = self.alertmanager.firing(self.now);
+        let listed: Vec<_> = firing.map(|alert| (alert.clone(), None)).collect();
+        let mut faults = self.truth.faults.keys();
+        if !faults.any(|thing| self.alertmanager.lists(&name(*thing), self.now)) {
+            return;
+        }
+        let is_open = engine
+            .firing_groups()
+            .iter()
+            .any(|group| group.severity > Severity::Info);
+        assert!(
+            is_open
+                || engine
+                    .muted(self.now, &listed)
+                    .iter()
+                    .any(|muted| muted.episode.is_none()),
+            "nothing is wrong at {:?}:\n{}",
+            self.now.since(START),
+            self.story.join("\n")
+        );
+    }
+
     fn check_rings(&mut self) {
         let works = self.prometheus.started.is_some()
             && !self.alertmanager.is_down
@@ -442,7 +510,8 @@ impl House {
                 || self
                     .maintenance
                     .get(host)
-                    .is_some_and(|until| *until > self.now);
+                    .is_some_and(|until| *until > self.now)
+                || self.muted.contains(&name(thing));
             let is_explained = thing == EXPLAINED
                 && self.is_explained
                 && self.truth.faults.contains_key(&0)
@@ -519,6 +588,24 @@ proptest! {
     ) {
         run(has_fallback, compares, &steps);
     }
+}
+
+#[test]
+fn a_mute_hides_no_worse_alert_and_no_other_subject() {
+    for [first, second] in [[3, 4], [0, 1]] {
+        let steps = [
+            Step::Flip(first),
+            Step::Wait(400),
+            Step::Mute(first),
+            Step::Flip(second),
+        ];
+        run(false, true, &steps);
+    }
+}
+
+#[test]
+fn the_status_has_an_alert_that_was_silenced_before_it_fired() {
+    run(false, true, &[Step::Silence(0, 130), Step::Flip(0)]);
 }
 
 /// The target had to edit its message first, so its fallback saw no alert that waits.

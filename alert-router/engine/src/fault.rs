@@ -1,0 +1,77 @@
+//! Faults that the router sees on its own machine. No rule can report them, because Prometheus may
+//! be on the same disk, or its alerts may not get here.
+
+use serde::{Deserialize, Serialize};
+
+use crate::policy::{InhibitRule, Matcher};
+
+/// What has a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Part {
+    /// The router does not run as its file says.
+    Configuration,
+    /// The disk of its journal.
+    Disk,
+}
+
+impl Part {
+    /// The name of its alert.
+    pub const fn alertname(self) -> &'static str {
+        match self {
+            Self::Configuration => "RouterConfigRefused",
+            Self::Disk => "RouterDiskUnwritable",
+        }
+    }
+
+    /// The rules by which a fault of the disk is one message. Add them to the policy.
+    pub fn inhibit_rules() -> [InhibitRule; 2] {
+        let named =
+            |names: &str| Vec::from_iter(Matcher::parse(&format!("alertname=~\"{names}\"")));
+        let rule = |targets, equal| InhibitRule {
+            source_matchers: named(Self::Disk.alertname()),
+            target_matchers: named(targets),
+            equal,
+        };
+        [
+            // These name the router by its pod or its address.
+            rule(
+                "RouterJournalDown|RouterJournalNotOpened|AlertmanagerNotSending",
+                Vec::new(),
+            ),
+            rule(
+                "HostDiskFull|HostDiskReadOnly|PrometheusNotStoring",
+                vec!["__node__".to_owned()],
+            ),
+        ]
+    }
+}
+
+/// The texts of the critical alert about a fault.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Fault {
+    /// The name of the router's machine.
+    pub host: String,
+    /// The line on the lock screen.
+    pub summary: String,
+    /// The first thing to do.
+    pub action: String,
+    /// What it means.
+    pub description: String,
+    /// The line for its end.
+    pub over: String,
+}
+
+impl Fault {
+    /// A fault of `host`. The summary and the line for its end begin with that name.
+    pub fn new(host: &str, summary: &str, action: &str, description: &str, over: &str) -> Self {
+        Self {
+            host: host.to_owned(),
+            summary: format!("{host}: {summary}"),
+            action: action.to_owned(),
+            description: description.to_owned(),
+            over: format!("{host}: {over}"),
+        }
+    }
+}
