@@ -52,7 +52,7 @@ discord:
         users: []
     # thread_id: 123456789012345678
 
-# 👀 on a Discord message means "I'm on it", and 🔕 silences it for a day. Whoever can react can then mute alerts.
+# 👀 on a Discord message means "I'm on it", and 🔕 mutes it until it is fixed. Whoever can react can then mute alerts.
 reactions: true
 
 # These Discord and mail targets get a silent report every Sunday.

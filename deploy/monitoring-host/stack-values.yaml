@@ -6,6 +6,8 @@ alertmanager:
     secrets: [gjallarhorn-token]
   config:
     receivers:
+      # The monitoring host reports its own router.
+      - name: without-router
       - name: gjallarhorn
         webhook_configs:
           # Change the address to that of your monitoring host. With `/cluster`, the router tells this Watchdog from that of the host.

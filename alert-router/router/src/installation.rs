@@ -3,7 +3,10 @@
 use std::sync::LazyLock;
 
 use gjallarhorn_engine::Commands;
+use gjallarhorn_service::secret::environment;
 use tracing::warn;
+
+use crate::names::{hostname, is_host, short};
 
 /// Not a key of the configuration, which the image of an earlier release would refuse.
 const VARIABLE: &str = "GJALLARHORN_COMMANDS";
@@ -23,3 +26,11 @@ pub(crate) static COMMANDS: LazyLock<Commands> = LazyLock::new(|| {
         Commands::default()
     })
 });
+
+/// The name of the router's machine. In a pod, the hostname is the name of the pod.
+pub(crate) fn machine() -> String {
+    match environment("NODE_NAME") {
+        Some(node) if is_host(&node) => short(&node).to_owned(),
+        _ => hostname(),
+    }
+}

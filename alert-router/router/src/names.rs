@@ -51,3 +51,15 @@ pub(crate) fn address(url: &str) -> Option<String> {
         Url::parse(url).ok()?.port_or_known_default()?
     ))
 }
+
+/// The name of this machine, without its domain.
+pub(crate) fn hostname() -> String {
+    let name = nix::unistd::gethostname()
+        .ok()
+        .and_then(|name| name.into_string().ok())
+        .unwrap_or_default();
+    Some(short(&name))
+        .filter(|name| !name.is_empty())
+        .unwrap_or("localhost")
+        .to_owned()
+}

@@ -6,7 +6,9 @@ use tracing::error;
 
 use crate::installation::COMMANDS;
 use crate::journal::load::StoredEvent;
-use crate::journal::rows::{self, CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED};
+use crate::journal::rows::{
+    self, CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED, REPEATING_CONFIGURED,
+};
 use crate::journal::writer::Note;
 use crate::journal::{Entry, Loss, StoredState};
 
@@ -48,8 +50,13 @@ impl Replay {
             .iter()
             .take_while(|row| {
                 may_be_old
-                    && ![CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED]
-                        .contains(&row.kind.as_str())
+                    && ![
+                        CONFIGURED,
+                        REPEATING_CONFIGURED,
+                        EDITING_CONFIGURED,
+                        OLD_CONFIGURED,
+                    ]
+                    .contains(&row.kind.as_str())
             })
             .count();
         let (old, current) = stored.events.split_at(old);
@@ -117,6 +124,9 @@ fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
     }
     if [EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()) {
         engine.take_warnings_as_named();
+    }
+    if [REPEATING_CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()) {
+        engine.announce_every_return();
     }
     Some(rows)
 }

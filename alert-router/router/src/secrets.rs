@@ -42,6 +42,17 @@ impl Credentials {
         })
     }
 
+    /// Reads those that can be read.
+    pub(crate) fn read_available(secrets: &[&SecretFile], certificates: &[&Path]) -> Self {
+        let available = Credentials::read(&[], certificates).unwrap_or_default();
+        for place in secrets {
+            if let Ok(secret) = place.read(&environment) {
+                available.secrets.hold(place, secret);
+            }
+        }
+        available
+    }
+
     /// A certificate file that was read.
     #[must_use]
     pub fn certificate(&self, path: Option<&Path>) -> Option<Vec<u8>> {

@@ -12,6 +12,7 @@ use tokio::time::Instant;
 
 use crate::arrivals::{Arrivals, Report};
 use crate::clock::Clock;
+use crate::journal::load::StoredRateLimit;
 use crate::metrics::Metrics;
 use crate::names::is_name;
 use crate::previews::Messages;
@@ -42,6 +43,8 @@ pub struct Shared {
     site: Mutex<SiteSettings>,
     /// The targets of the weekly report. A reload can change them.
     weekly_report: Mutex<Vec<TargetName>>,
+    /// The rate limits that the targets have announced, for the workers after a reload.
+    rate_limits: Mutex<Vec<StoredRateLimit>>,
     /// How often the engine has changed since the start.
     changes: AtomicU64,
     /// Locked before the engine.
@@ -66,7 +69,7 @@ pub struct SiteSettings {
     pub prefix: String,
     /// What everybody who reaches the router can do to its alerts.
     pub warnings: Vec<String>,
-    /// Whether the pages had users when the router started.
+    /// Whether the pages have users.
     pub has_users: bool,
 }
 
@@ -98,6 +101,7 @@ impl Shared {
             journal,
             site,
             weekly_report,
+            rate_limits: Mutex::default(),
             changes,
             partner,
         })
@@ -182,12 +186,21 @@ impl Shared {
         let must_ask_first =
             engine.policy().is_pair() && partner.asked_at.is_none_or(|at| at.elapsed() >= FRESH);
         let is_left_to_primary = engine.policy().is_standby() && partner.view.reaches(target);
-        !(is_busy || must_ask_first || is_left_to_primary)
+        let is_stopped = engine
+            .status(target, self.clock.now())
+            .is_some_and(|status| status.stopped);
+        !(is_busy || is_stopped || must_ask_first || is_left_to_primary)
     }
 
     /// The targets of the weekly report.
     pub(crate) fn weekly_report(&self) -> MutexGuard<'_, Vec<TargetName>> {
         self.weekly_report
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn rate_limits(&self) -> MutexGuard<'_, Vec<StoredRateLimit>> {
+        self.rate_limits
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
     }

@@ -274,7 +274,16 @@ impl<T: Transport> Worker<T> {
             attempt: notification.attempt.clone(),
             outcome,
         };
+        self.remember_limits(&rows);
         let _ = self.events.submit(answered, rows).await;
+    }
+
+    fn remember_limits(&self, rows: &[Entry]) {
+        let mut limits = self.shared.rate_limits();
+        for new in rows.iter().filter_map(StoredRateLimit::of) {
+            limits.retain(|old| old.webhook != new.webhook || old.route != new.route);
+            limits.push(new);
+        }
     }
 
     fn log(&self, notification: &Notification, outcome: &Outcome) {

@@ -229,38 +229,6 @@ fn an_alert_is_told_and_explained_and_survives_a_crash() {
 }
 
 #[test]
-fn a_reload_takes_over_routes_and_refuses_what_needs_a_restart() {
-    let mut router = Router::prepare(AT_ONCE);
-    router.start();
-    router.configure("timing: {settle: 0s, quiet_hours: off, storm: 50}\n");
-    let (status, words) = router.ask("POST", "/-/reload", "");
-    assert_eq!(
-        (status, words.contains("routes and timing are in force")),
-        (200, true),
-        "{words}"
-    );
-    router.configure("preview: false\n");
-    let (status, words) = router.ask("POST", "/-/reload", "");
-    assert_eq!(status, 500);
-    assert!(
-        words.contains("`preview` has changed, and that needs a restart; nothing was changed"),
-        "{words}"
-    );
-    router.configure("listn: []\n");
-    assert!(
-        router
-            .ask("POST", "/-/reload", "")
-            .1
-            .contains("did you mean `listen`?")
-    );
-    assert_eq!(
-        router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0,
-        200,
-        "it runs on"
-    );
-}
-
-#[test]
 fn maintenance_begins_and_ends_with_the_token_of_the_configuration() {
     let router = Router::with_token("");
     let maintenance = |host, time| router.command(&["maintenance", host, time]);

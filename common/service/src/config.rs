@@ -80,6 +80,22 @@ pub fn load<T: DeserializeOwned>(path: &Path) -> Result<T, ConfigError> {
     parse(&path.display().to_string(), &text)
 }
 
+/// Like [`load`], with the keys and values as a text without comments. Files that differ only in
+/// comments and layout give the same text.
+///
+/// # Errors
+/// [`ConfigError`].
+pub fn load_with_text<T: DeserializeOwned>(path: &Path) -> Result<(T, String), ConfigError> {
+    let text = bounded::read_text(path, LIMIT_BYTES).map_err(ConfigError::Unreadable)?;
+    let config = parse(&path.display().to_string(), &text)?;
+    let mut bare = String::new();
+    // A file with only comments has no tree.
+    if let Ok(root) = tree::read(text.trim_start_matches('\u{feff}')) {
+        root.write(0, &mut bare);
+    }
+    Ok((config, bare))
+}
+
 /// Like [`load`], from a text. `file` is the name in error messages.
 ///
 /// # Errors

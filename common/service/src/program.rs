@@ -79,8 +79,22 @@ impl Program {
     /// # Errors
     /// A socket, a thread or a signal handler cannot be created.
     pub async fn run(self) -> Result<(), Failure> {
-        let signals =
+        let mut signals =
             Signals::install().map_err(|error| refused("the signal handlers").because(error))?;
+        let never = std::future::pending::<()>();
+        self.run_until(&mut signals, never).await.map(drop)
+    }
+
+    /// The same for a program that starts its server anew: it also ends when `next` completes, and
+    /// then returns its value. A signal that arrives between two runs waits in `signals`.
+    ///
+    /// # Errors
+    /// A socket or a thread cannot be created.
+    pub async fn run_until<T>(
+        self,
+        signals: &mut Signals,
+        next: impl Future<Output = T>,
+    ) -> Result<Option<T>, Failure> {
         let reload = self.reload.map(reload_worker).transpose()?;
         let mut site = self.site;
         site.reload = reload.clone().or(site.reload);
@@ -94,18 +108,21 @@ impl Program {
                 let _ = finished.await;
             });
         let serving = async {
-            handle_signals(signals, reload).await;
-            systemd::stopping();
+            let next = tokio::select! {
+                () = handle_signals(signals, reload) => None,
+                next = next => Some(next),
+            };
             drop(finish);
+            next
         };
-        let (served, ()) = tokio::join!(server, serving);
+        let (served, next) = tokio::join!(server, serving);
         log::flush(LOG_FLUSH);
-        served
+        served.map(|()| next)
     }
 }
 
 /// Handles signals and notifies the watchdog of systemd, until a signal ends the program.
-async fn handle_signals(mut signals: Signals, reload: Option<Reload>) {
+async fn handle_signals(signals: &mut Signals, reload: Option<Reload>) {
     let beat = systemd::watchdog_interval().unwrap_or(Duration::from_secs(3600));
     let mut beat = tokio::time::interval(beat);
     beat.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -124,6 +141,7 @@ async fn handle_signals(mut signals: Signals, reload: Option<Reload>) {
         }
     }
     tracing::info!("shutting down");
+    systemd::stopping();
 }
 
 /// The reload for POST requests and signals. A request that comes while a reload is running waits

@@ -3,6 +3,7 @@
 //! It is written before them, so it is right wherever a run is killed: each file then has its old
 //! text or one that is listed here.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
@@ -12,6 +13,7 @@ use gjallarhorn_service::whole_file::Access;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
+use yaml_serde::Value;
 
 use crate::disk;
 use crate::plan::{File, Kind};
@@ -32,6 +34,9 @@ pub struct Record<R> {
     pub files: Vec<Entry<R>>,
     /// The folders that were created, the outermost first.
     pub folders: Vec<PathBuf>,
+    /// What later runs must know of a choice, by names of the program.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub notes: BTreeMap<String, String>,
 }
 
 /// One file.
@@ -84,6 +89,7 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
                 is_proven: false,
                 files: vec![],
                 folders: vec![],
+                notes: BTreeMap::new(),
             });
         };
         // The parser's error could quote a password.
@@ -115,6 +121,12 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
             .iter()
             .flat_map(|entry| &entry.edits)
             .any(|edit| edit.comment() == comment)
+    }
+
+    /// Whether a run has added exactly this item to somebody's file.
+    pub fn has_added(&self, item: &Value) -> bool {
+        let mut edits = self.files.iter().flat_map(|entry| &entry.edits);
+        edits.any(|edit| edit.adds(item))
     }
 
     /// Notes a change before it is made.

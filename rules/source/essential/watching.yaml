@@ -443,8 +443,7 @@ groups:
             On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then
             `journalctl -u gjallarhorn-router -n 50`.
           description: >-
-            Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail was sent
-            by Alertmanager itself.
+            Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back.
           runbook_url: /runbooks/RouterDown
 
       - alert: RouterDown

@@ -155,6 +155,15 @@ fn a_person_silences_an_alert_for_a_week_and_undoes_it() -> Result<()> {
     // The disk is replaced on the second day. The rest of the week should not hide the next one.
     ensure!(press(&link, &page()?, "1w")?.status == 303);
     wired.send(&[tank, usb].map(|alert| alert.over("2026-01-05T02:20:00Z")))?;
+    wired
+        .chat
+        .wait_for("the end", |message| message.text().contains('✅'))?;
+    until("the end in the ledger", DEFAULT_TIMEOUT, || {
+        http::get(&wired.router.url("/v1/ledger"))
+            .ok()?
+            .text()
+            .find("new message: it is over")
+    })?;
     press(&link, &page()?, "unsilence")?;
     assert_eq!(hours()?, [2]);
     Ok(())

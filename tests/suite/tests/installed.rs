@@ -219,6 +219,7 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
     ];
     if !types(&hosts[0], "gjallarhorn-router --version", &[])?.contains(" 0.2.0") {
         answers.insert(1, ("reactions on? [y/N]", "y"));
+        answers.insert(2, ("weekly report? [Y/n]", ""));
     }
     let screen = types(&hosts[0], &first[1], &answers)?;
     ensure!(

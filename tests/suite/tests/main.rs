@@ -39,6 +39,7 @@ mod reactions;
 mod releases;
 mod restarts;
 mod rings;
+mod router_faults;
 mod schemas;
 mod secrets;
 mod setup;

@@ -14,6 +14,7 @@ mod cluster;
 mod events;
 mod house;
 mod judge;
+mod own_faults;
 mod phone;
 
 use std::path::PathBuf;
@@ -207,7 +208,11 @@ struct Life {
 
 impl Life {
     fn begin(suite: &str, packages: Vec<PathBuf>) -> Result<Life> {
-        let (house, standing) = (House::boot(suite, &packages)?, events::standing());
+        Life::move_into(House::boot(suite, &packages)?)
+    }
+
+    fn move_into(house: House) -> Result<Life> {
+        let standing = events::standing();
         standing
             .iter()
             .try_for_each(|fault| house.set(fault, true))?;
@@ -302,6 +307,13 @@ impl Life {
                     host: Host::Monitor,
                     period: Period::closed(from, unix_now()),
                 });
+            }
+            Event::Rebuild => {
+                let hosts = self.house.rebuild(&packages("amd64")?)?.map(|status| {
+                    let section = status.split("\n\n").find(|one| one.starts_with("Hosts"));
+                    section.map(str::to_owned)
+                });
+                ensure!(hosts[0].is_some() && hosts[0] == hosts[1], "{hosts:#?}");
             }
             Event::NewLetter => self.house.change_letter()?,
             Event::Upgrade(host) => self.house.upgrade(*host)?,

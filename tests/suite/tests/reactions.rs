@@ -11,7 +11,8 @@ use gjallarhorn_rig::chain::{Alertmanager, Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::free_port;
-use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
+use gjallarhorn_rig::smtp::Scripted;
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, never, until};
 use serde_json::{Value, json};
 
 use crate::actions::{alert, links, webhook};
@@ -44,6 +45,10 @@ pub(crate) fn shown(phone: &Peer, text: &str) -> Result<Message> {
     Ok(message)
 }
 
+pub(crate) fn status(router: &Router) -> Result<String> {
+    router.program("status")?.run(DEFAULT_TIMEOUT)
+}
+
 fn fire(port: u16, alert: &Value) -> Result<()> {
     let url = format!("http://127.0.0.1:{port}/api/v2/alerts");
     ensure!(http::post(&url, &[], json!([alert]).to_string().as_bytes())?.status == 200);
@@ -51,7 +56,7 @@ fn fire(port: u16, alert: &Value) -> Result<()> {
 }
 
 /// The states of all silences of the Alertmanager at a URL, sorted.
-pub(crate) fn silences(url: &str) -> Result<Vec<String>> {
+fn silences(url: &str) -> Result<Vec<String>> {
     let all: Vec<Value> =
         serde_json::from_slice(&http::get(&format!("{url}/api/v2/silences"))?.body)?;
     let mut states: Vec<_> = all
@@ -109,7 +114,7 @@ fn send_test_says_that_it_has_seen_a_reaction() -> Result<()> {
 
 #[test]
 #[ignore = "needs Alertmanager, and minutes"]
-fn slowly_a_silence_is_made_and_taken_back_and_a_critical_alert_that_joins_rings() -> Result<()> {
+fn slowly_a_mute_is_taken_back_and_a_critical_alert_that_joins_rings() -> Result<()> {
     let (phone, port) = (Peer::start(Limits::documented())?, free_port()?);
     let url = format!("http://127.0.0.1:{port}");
     let mut router = router(&phone, &format!("alertmanagers: ['{url}']"))?;
@@ -118,26 +123,106 @@ fn slowly_a_silence_is_made_and_taken_back_and_a_critical_alert_that_joins_rings
     fire(port, &alert("tank"))?;
     let main = shown(&phone, "pool tank")?;
     phone.set_reactions(&main.id, &["🔕"]);
-    shown(&phone, "Silenced in Alertmanager until")?;
-    assert_eq!(silences(&url)?, ["active"]);
+    shown(&phone, "Muted with 🔕")?;
 
     fire(port, &alert("usb"))?;
     let joined = shown(&phone, "-# React with")?;
     assert!(joined.rang() && joined.content().contains("pool usb"));
     phone.set_reactions(&joined.id, &["🔕"]);
-    assert_eq!(shown(&phone, "-# 🔕 silenced until")?.id, joined.id);
-    assert_eq!(silences(&url)?, ["active", "active"]);
+    assert_eq!(shown(&phone, "-# 🔕 muted until")?.id, joined.id);
+    assert!(status(&router)?.contains("Muted\n  odin: "));
 
     phone.set_reactions(&joined.id, &[]);
     shown(&phone, "-# 🔕 was taken back")?;
-    shown(&phone, "no longer silenced")?;
-    assert_eq!(silences(&url)?, ["active", "expired"]);
+    assert!(status(&router)?.contains("🔕 on some of its alerts"));
     phone.delete_message(&main.id);
-    until("the end of the other silence", MINUTE, || {
-        (silences(&url).ok()? == ["expired"; 2]).then_some(())
+    until("the end of the other mute", MINUTE, || {
+        (!status(&router).ok()?.contains("Muted")).then_some(())
     })?;
+    assert_eq!(silences(&url)?, [""; 0]);
     assert_eq!((phone.tally().throttled, phone.tally().refused), (0, 0));
     Ok(())
+}
+
+/// The router takes a step of its clock for a correction, so the hours pass while it is down.
+#[test]
+#[ignore = "needs Alertmanager and libfaketime, and minutes"]
+fn slowly_four_days_under_a_mute_ring_once_over_restarts() -> Result<()> {
+    let (phone, port) = (Peer::start(Limits::documented())?, free_port()?);
+    let wiring = Wiring {
+        settle: "0s",
+        clock: Some("+0"),
+        further: format!("reactions: true\nalertmanagers: ['http://127.0.0.1:{port}']\n"),
+        ..Wiring::default()
+    };
+    let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+    let pools = [
+        ("tank", "critical"),
+        ("usb", "warning"),
+        ("twin", "critical"),
+    ];
+    let rings = |pool: &str| {
+        let messages = phone.messages().into_iter();
+        messages
+            .filter(|one| one.rang() && one.first_content().contains(pool))
+            .count()
+    };
+    for round in 0..=24 {
+        router.set_clock(&format!("+{}m", round * 241))?;
+        router.start()?;
+        let _alertmanager = Alertmanager::start_at(port, &router)?;
+        for (pool, severity) in pools {
+            let mut alert = alert(pool);
+            alert["labels"]["instance"] = pool.into();
+            alert["labels"]["severity"] = severity.into();
+            alert["endsAt"] = "2099-01-01T00:00:00Z".into();
+            fire(port, &alert)?;
+        }
+        until("the ring of the twin", MINUTE, || {
+            (rings("twin") > round).then_some(())
+        })
+        .with_context(|| router.log())?;
+        for pool in ["tank", "usb"] {
+            let id = shown(&phone, &format!("pool {pool}"))?.id;
+            phone.set_reactions(&id, &["🔕"]);
+        }
+        until("both mutes", MINUTE, || {
+            (status(&router).ok()?.matches("(🔕 until").count() == 2).then_some(())
+        })?;
+        never("a second ring", Duration::from_secs(3), || {
+            (rings("tank") + rings("usb") > 2).then_some(())
+        })?;
+        router.kill()?;
+    }
+    assert_eq!(pools.map(|(pool, _)| rings(pool)), [1, 1, 25]);
+    Ok(())
+}
+
+#[test]
+fn a_deleted_webhook_is_told_by_mail_and_is_not_used_again() -> Result<()> {
+    let (phone, mail) = (Peer::start(Limits::documented())?, Scripted::start()?);
+    let wiring = Wiring {
+        settle: "0s",
+        mail: Some((mail.port(), None)),
+        further: "reactions: true\n".to_owned(),
+        ..Wiring::default()
+    };
+    let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+    router.start()?;
+    router.post(webhook().to_string().as_bytes())?;
+    shown(&phone, "pool tank")?;
+    phone.delete_webhook();
+    until("the mail about the webhook", MINUTE, || {
+        mail.mailbox()
+            .into_iter()
+            .find(|mail| mail.everything().contains("no longer knows this webhook"))
+    })
+    .with_context(|| router.log())?;
+    assert!(status(&router)?.contains("no longer knows this webhook"));
+    let requests = phone.requests().len();
+    never("a further request", Duration::from_secs(10), || {
+        (phone.requests().len() > requests).then_some(())
+    })
 }
 
 #[test]

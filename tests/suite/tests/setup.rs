@@ -144,6 +144,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     terminal.answer("your phone reaches this router", "http://pi.lan:19193")?;
     terminal.answer("URL for these requests", "")?;
     terminal.answer("Turn reactions on? [y/N]: ", "y")?;
+    terminal.answer("weekly report? [Y/n]: ", "")?;
     terminal.answer("Change them? [Y/n]: ", "")?;
     terminal.answer("Did your phone ring? [Y/n]: ", "n")?;
     let (status, screen) = terminal.end()?;

@@ -10,6 +10,7 @@ use gjallarhorn_rig::place::free_port;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 
 use crate::lost_end::send;
+use crate::reactions::status;
 
 /// The router asks Alertmanager every minute.
 const NEXT_COMPARISON: Duration = Duration::from_secs(120);
@@ -84,5 +85,48 @@ fn a_message_says_until_when_its_alert_is_silenced() -> Result<()> {
         "a silence made a sound: {:#?}",
         discord.messages()
     );
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs Alertmanager"]
+fn a_silence_is_listed_before_its_alert_fires_and_the_alert_behind_it_is_wrong() -> Result<()> {
+    let port = free_port()?;
+    let further = format!("alertmanagers: ['http://127.0.0.1:{port}']\n");
+    let mut router = Router::prepare(&Wiring {
+        further,
+        ..Wiring::default()
+    })?;
+    router.start()?;
+    let alertmanager = Alertmanager::start_at(port, &router)?;
+    let silence = format!(
+        "silence add --alertmanager.url=http://127.0.0.1:{port} --author=gjallarhorn-router --comment=test \
+         alertname=PoolSuspended instance=odin"
+    );
+    peer("amtool")
+        .args(silence.split(' '))
+        .run(DEFAULT_TIMEOUT)?;
+    let says = |text: &str| {
+        until(text, DEFAULT_TIMEOUT, || status(&router).ok()?.find(text))
+            .with_context(|| status(&router).unwrap_or_default())
+    };
+    says("Muted\n  odin: PoolSuspended (does not fire, silenced until ")?;
+    send(&alertmanager, "PoolSuspended")?;
+    says("Muted\n  odin: PoolSuspended (silenced until ")?;
+    let json = router
+        .program("status")?
+        .arg("--json")
+        .run(DEFAULT_TIMEOUT)?;
+    ensure!(json.contains("\"faulty\""), "{json}");
+    for (path, title) in [
+        ("/", "One thing is wrong"),
+        ("/wall", "A muted alert fires"),
+    ] {
+        let page = http::get(&router.url(path))?.text();
+        ensure!(
+            page.contains(title) && page.contains("PoolSuspended (silenced until"),
+            "{page}"
+        );
+    }
     Ok(())
 }

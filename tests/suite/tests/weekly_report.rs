@@ -14,6 +14,7 @@ use crate::actions::webhook;
 
 const HOUR: u64 = 3600;
 const DAY: u64 = 24 * HOUR;
+const WATCHDOG: &str = r#"{"version": "4", "groupKey": "w", "alerts": [{"status": "firing", "labels": {"alertname": "Watchdog"}}]}"#;
 
 /// The text of the mail that a new router sends after these webhooks. It must be sent once, and
 /// Discord's message must be silent.
@@ -35,8 +36,7 @@ fn report(prometheus: u16, webhooks: &[Value]) -> Result<String> {
     until("the alerts", DEFAULT_TIMEOUT, || {
         (phone.messages().len() == webhooks.len()).then_some(())
     })?;
-    let watchdog = json!({"version": "4", "groupKey": "w", "alerts": [{"status": "firing", "labels": {"alertname": "Watchdog"}}]});
-    router.post(watchdog.to_string().as_bytes())?;
+    router.post(WATCHDOG.as_bytes())?;
     until("the report", DEFAULT_TIMEOUT, || {
         router.log().find("weekly report sent")
     })
@@ -50,7 +50,7 @@ fn report(prometheus: u16, webhooks: &[Value]) -> Result<String> {
         std::fs::read_to_string(router.config())?.replace("[phone]", "[phone, inbox]"),
     )?;
     router.start()?;
-    router.post(watchdog.to_string().as_bytes())?;
+    router.post(WATCHDOG.as_bytes())?;
     let find = || {
         mail.mailbox()
             .into_iter()
@@ -207,5 +207,43 @@ fn a_bad_week() -> Result<()> {
         "Backups\netcd on odin: no good backup\npg-dump on odin: OVERDUE, made 3 days ago, never read back",
     ];
     assert_has(&report(prometheus.port, &[webhook()])?, &parts);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs Prometheus and libfaketime"]
+fn a_week_in_which_nothing_ran_is_not_green() -> Result<()> {
+    let (phone, prometheus) = (Peer::start(Limits::documented())?, prometheus(&[])?);
+    let wiring = Wiring {
+        clock: Some("-7d"),
+        further: format!(
+            "prometheus: http://127.0.0.1:{}\nweekly_report: [phone]\n",
+            prometheus.port
+        ),
+        ..Wiring::default()
+    };
+    let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+    let reports = || {
+        let messages = phone.messages().into_iter();
+        let lines = messages.map(|message| message.content().to_owned());
+        lines
+            .filter(|line| line.contains("Weekly report"))
+            .collect::<Vec<_>>()
+    };
+    for count in [1, 2] {
+        router.start()?;
+        router.post(WATCHDOG.as_bytes())?;
+        until("the report", DEFAULT_TIMEOUT, || {
+            reports().get(count - 1).cloned()
+        })
+        .with_context(|| router.log())?;
+        router.terminate(DEFAULT_TIMEOUT)?;
+        router.set_clock("+0")?;
+    }
+    ensure!(
+        reports()[1].starts_with("❔ Weekly report: not watched for "),
+        "{:?}",
+        reports()
+    );
     Ok(())
 }

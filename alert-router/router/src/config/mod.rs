@@ -20,7 +20,7 @@ use std::time::Duration;
 
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_engine::{
-    Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone,
+    Bounds, Matcher, MatcherError, Part, Policy, Reminders, Route, Target, TargetName, Zone,
 };
 
 use crate::names::PREVIEW;
@@ -220,6 +220,7 @@ pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
     let partner = config.partner.as_ref().map(Partner::policy);
     let mut inhibit_rules = inhibit_rules(config.inhibit_rules.as_deref())?;
     inhibit_rules.extend(partner.iter().map(|partner| partner.inhibit_rule()));
+    inhibit_rules.extend(Part::inhibit_rules());
     Ok(Policy {
         targets: targets(config),
         routes: root(config)?,

@@ -38,7 +38,7 @@ macro_rules! with_newer_keys {
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct File {
             $($(#[doc = $doc])* $(#[serde $serde])? $field: $type,)*
-            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 silences them. Whoever
+            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
             /// can react can then mute.
             reactions: bool,
             /// The Discord and mail targets that get a silent report every Sunday.
@@ -189,10 +189,6 @@ macro_rules! declare {
             pub(super) fn copy_kind(&mut self, from: &Config, key: &str) {
                 $(if key == stringify!($key) { self.$key.clone_from(&from.$key); })*
             }
-
-            fn changed_kinds(&self, other: &Config) -> Vec<(&'static str, bool)> {
-                vec![$((stringify!($key), self.$key != other.$key)),*]
-            }
         }
     };
 }
@@ -257,38 +253,17 @@ impl Config {
         targets.chain(others.filter_map(Option::as_deref)).collect()
     }
 
-    /// The first section that differs and cannot change while the router runs. Routes and timing
-    /// can.
+    /// The files with the secrets of one target.
+    pub(crate) fn secret_files_of(&self, target: &str) -> Vec<&SecretFile> {
+        let section = self.remote_targets().find(|(name, _)| *name == target);
+        section.map_or_else(Vec::new, |(_, section)| section.secret_files_of(target))
+    }
+
+    /// `None`: a reload applies every key.
     #[must_use]
-    pub fn needs_restart(&self, other: &Config) -> Option<&'static str> {
-        let changed = [
-            ("listen", self.listen != other.listen),
-            ("login", self.login != other.login),
-            ("prometheus", self.prometheus != other.prometheus),
-            ("alertmanagers", self.alertmanagers != other.alertmanagers),
-            (
-                "prometheus_access",
-                self.prometheus_access != other.prometheus_access,
-            ),
-            (
-                "alertmanager_access",
-                self.alertmanager_access != other.alertmanager_access,
-            ),
-            ("state_dir", self.state_dir != other.state_dir),
-            ("endpoint", self.endpoint != other.endpoint),
-            ("senders", self.senders != other.senders),
-            ("retention", self.retention != other.retention),
-            ("heartbeat", self.heartbeat != other.heartbeat),
-            ("partner", self.partner != other.partner),
-            (
-                "old_metric_labels",
-                self.old_metric_labels != other.old_metric_labels,
-            ),
-        ];
-        changed
-            .into_iter()
-            .chain(self.changed_kinds(other))
-            .find_map(|(section, changed)| changed.then_some(section))
+    #[deprecated(since = "0.4.0", note = "a reload applies every key")]
+    pub fn needs_restart(&self, _other: &Config) -> Option<&'static str> {
+        None
     }
 }
 

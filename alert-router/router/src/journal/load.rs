@@ -5,6 +5,7 @@ use std::io::Read as _;
 use flate2::read::ZlibDecoder;
 use rusqlite::Row;
 
+use super::Entry;
 use super::error::JournalError;
 use super::store::Store;
 
@@ -65,6 +66,29 @@ pub struct StoredRateLimit {
     pub wait_ms: i64,
     /// When it ends, by the clock of that time.
     pub until_ms: i64,
+}
+
+impl StoredRateLimit {
+    /// The limit that a row stores.
+    pub(crate) fn of(row: &Entry) -> Option<StoredRateLimit> {
+        let Entry::Bucket {
+            webhook,
+            route,
+            remaining,
+            wait_ms,
+            until_ms,
+        } = row
+        else {
+            return None;
+        };
+        Some(StoredRateLimit {
+            webhook: webhook.clone(),
+            route: (*route).to_owned(),
+            remaining: *remaining,
+            wait_ms: *wait_ms,
+            until_ms: *until_ms,
+        })
+    }
 }
 
 impl StoredState {

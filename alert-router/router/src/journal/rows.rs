@@ -16,7 +16,9 @@ use crate::journal::load::StoredEvent;
 
 const RECEIVED: &str = "received";
 /// The kind of the event that a router writes when it starts.
-pub(crate) const CONFIGURED: &str = "configured-3";
+pub(crate) const CONFIGURED: &str = "configured-4";
+/// The same of a router that sent a message about each return of an alert.
+pub(crate) const REPEATING_CONFIGURED: &str = "configured-3";
 /// The same of a router that sent no message about a warning that joined a group.
 pub(crate) const EDITING_CONFIGURED: &str = "configured-2";
 /// The same of a router that believed every end of an alert.

@@ -206,6 +206,22 @@ pub fn one(
     }))
 }
 
+/// The webhooks with which further alerts joined an episode, as long as they are kept.
+pub(crate) fn later_webhooks(
+    directory: &Path,
+    recorded: &Recorded,
+) -> Result<Vec<Vec<u8>>, LedgerError> {
+    let connection = open(directory)?;
+    let group = &recorded.listed.group;
+    let seq = recorded.listed.episode.seq;
+    let sql = "SELECT body FROM webhook WHERE length(body) <= ?4 AND seq IN
+               (SELECT seq FROM decision WHERE grp = ?1 AND seq > ?2 AND seq < ?3 AND what = 'Fired') ORDER BY seq LIMIT 8";
+    let keys = (group, seq, next(&connection, group, seq)?, MAX_WEBHOOK);
+    let mut statement = connection.prepare(sql)?;
+    let bodies = statement.query_map(keys, |row| row.get(0))?;
+    Ok(bodies.collect::<Result<_, _>>()?)
+}
+
 /// The time in which a place had an episode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trouble {

@@ -196,7 +196,7 @@ pub fn warnings_with(config: &Config, has_users: bool) -> Vec<String> {
         !config.endpoint.bearer_token_files.is_empty() || config.endpoint.basic_auth.is_some();
     let pages = (is_reachable(config) && config.login.is_none() && !(has_users && has_token)).then_some(
         "Everybody who reaches this router can start a maintenance, silence or close an alert, and reload it. Write `login: true` into its \
-         configuration (Helm: router.login=true) and restart it, or `login: false` if that is intended.",
+         configuration (Helm: router.login=true) and reload it, or `login: false` if that is intended.",
     );
     let webhooks = (config.external_url.is_some() && !has_token).then_some(
         "Everybody who reaches `external_url` can send webhooks, also false ends of alerts. Set `endpoint.bearer_token_files` \

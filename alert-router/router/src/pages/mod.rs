@@ -15,6 +15,7 @@ pub mod history;
 pub mod hosts;
 pub mod login;
 pub mod maintenance;
+pub(crate) mod muted;
 mod notice;
 pub(crate) mod overview;
 pub mod problems;

@@ -7,6 +7,7 @@ use gjallarhorn_engine::{FiringGroup, Severity};
 use gjallarhorn_service::http::{Answer, Route};
 use serde::{Deserialize, Serialize};
 
+use super::muted::{Listing, Mutes};
 use super::{Controls, status};
 use crate::api::prometheus::{Series, query};
 use crate::names::DEFAULT_SENDER;
@@ -22,8 +23,20 @@ pub(crate) struct Overview {
     pub(crate) version: String,
     pub(crate) hosts: Vec<Host>,
     pub(crate) open: Vec<Open>,
+    /// The running router may be of an earlier release.
+    #[serde(default)]
+    pub(crate) muted: Vec<String>,
     pub(crate) watchdog_age_seconds: Option<u64>,
     pub(crate) problems: Vec<String>,
+}
+
+impl Overview {
+    pub(crate) fn add_problem(&mut self, problem: String) {
+        self.problems.push(problem);
+        if matches!(self.state, State::Healthy) {
+            self.state = State::Unknown;
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -56,22 +69,27 @@ pub(crate) struct Open {
     pub(crate) muted: bool,
 }
 
-pub(crate) fn route(controls: &Arc<Controls>) -> Route {
-    let (controls, access) = (controls.clone(), controls.access.clone());
-    Route::get(PATH, move |_| answer(controls.clone())).guard(move |head| access.command(head))
+pub(crate) fn route(controls: &Arc<Controls>, mutes: &Arc<Mutes>) -> Route {
+    let access = controls.access.clone();
+    let controls = controls.clone();
+    let mutes = mutes.clone();
+    Route::get(PATH, move |_| answer(controls.clone(), mutes.clone()))
+        .guard(move |head| access.command(head))
 }
 
-async fn answer(controls: Arc<Controls>) -> Answer {
-    match serde_json::to_string_pretty(&overview(&controls).await) {
+async fn answer(controls: Arc<Controls>, mutes: Arc<Mutes>) -> Answer {
+    let muted = mutes.list().await;
+    match serde_json::to_string_pretty(&overview(&controls, &muted).await) {
         Ok(body) => Answer::of(200, "application/json", body + "\n"),
         Err(error) => Answer::text(500, format!("{error}\n")),
     }
 }
 
-pub(crate) async fn overview(controls: &Controls) -> Overview {
+pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     let (hosts, shared) = (hosts(controls).await, &controls.shared);
     let (now, mut problems) = (shared.clock.now(), status::problems(shared));
     let hosts = hosts.map_err(|why| problems.push(why)).unwrap_or_default();
+    problems.extend(muted.problem.clone());
     let with_rules = shared.engine().policy().expect_rules.clone();
     let default_has_rules = with_rules.iter().any(|name| name == DEFAULT_SENDER);
     let watchdog_age_seconds = shared.arrived().watchdog_age_seconds(default_has_rules);
@@ -83,7 +101,8 @@ pub(crate) async fn overview(controls: &Controls) -> Overview {
     };
     let sees_all =
         problems.is_empty() && watchdog_age_seconds.is_some() && hosts.iter().all(|host| host.up);
-    let state = if troubles().any(|group| group.unknown_since.is_none()) {
+    let has_unsent = muted.unsent().next().is_some();
+    let state = if has_unsent || troubles().any(|group| group.unknown_since.is_none()) {
         State::Faulty
     } else if sees_all && troubles().next().is_none() {
         State::Healthy
@@ -108,6 +127,7 @@ pub(crate) async fn overview(controls: &Controls) -> Overview {
         version,
         hosts,
         open,
+        muted: muted.entries.iter().map(|one| one.line.clone()).collect(),
         watchdog_age_seconds,
         problems,
     }

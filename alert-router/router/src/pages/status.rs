@@ -1,13 +1,16 @@
 //! The page `/`: the alerts that fire, and whether notifications are delivered.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use askama::Template;
 use gjallarhorn_engine::{TargetName, TargetStatus, Timestamp};
-use gjallarhorn_service::http::Head;
+use gjallarhorn_service::http::{Head, Route};
 
+use super::muted::{self, Entry, Listing, Mutes};
 use super::problems::{Problem, facts_about, page_path};
 use super::{AGAIN, ago, close, frame, senders};
+use crate::secrets::Secrets;
 use crate::shared::{JournalState, Shared};
 
 /// Lines on the page; a storm has more than anybody reads.
@@ -20,6 +23,7 @@ struct Page<'a> {
     class: &'static str,
     problems: Vec<String>,
     troubles: Vec<Problem>,
+    muted: Vec<Entry>,
     /// The hosts that a person works on, and until when.
     maintenance: Vec<(String, Timestamp)>,
     warnings: Vec<String>,
@@ -29,14 +33,30 @@ struct Page<'a> {
     now: Timestamp,
 }
 
-/// The page.
+pub(crate) fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, mutes: &Arc<Mutes>) -> Route {
+    let parts = (shared.clone(), secrets.clone(), mutes.clone());
+    Route::get("/", move |_| {
+        let (shared, secrets, mutes) = parts.clone();
+        async move { super::answer(secrets.scrub(&page_with(&shared, mutes.list().await))) }
+    })
+}
+
+/// The page, without the alerts that only Alertmanager has.
 #[must_use]
 pub fn page(shared: &Shared, _head: &Head) -> String {
-    let (problems, now) = (problems(shared), shared.clock.now());
+    page_with(shared, muted::known(shared))
+}
+
+fn page_with(shared: &Shared, muted: Listing) -> String {
+    let now = shared.clock.now();
+    let mut problems = problems(shared);
+    problems.extend(muted.problem.clone());
+    let unsent = muted.unsent().count();
     let groups = shared.engine().firing_groups();
     let troubles = super::problems::problems(groups);
-    let title = title(&troubles, problems.len());
+    let title = title(&troubles, unsent, problems.len());
     let class = match (troubles.as_slice(), problems.as_slice()) {
+        _ if unsent > 0 => "bad",
         ([], []) => "good",
         (_, []) if troubles.iter().all(Problem::is_unknown) => "unknown",
         _ => "bad",
@@ -53,6 +73,7 @@ pub fn page(shared: &Shared, _head: &Head) -> String {
         class,
         problems,
         troubles,
+        muted: muted.entries,
         maintenance,
         warnings,
         targets,
@@ -64,7 +85,7 @@ pub fn page(shared: &Shared, _head: &Head) -> String {
 }
 
 /// The title. That the router works does not mean that the cluster does.
-fn title(troubles: &[Problem], problems: usize) -> String {
+fn title(troubles: &[Problem], unsent: usize, problems: usize) -> String {
     let unknown = troubles
         .iter()
         .filter(|trouble| trouble.is_unknown())
@@ -76,7 +97,7 @@ fn title(troubles: &[Problem], problems: usize) -> String {
             format!("{count} things are")
         }
     };
-    match (troubles.len() - unknown, unknown) {
+    match (troubles.len() - unknown + unsent, unknown) {
         (0, 0) if problems == 0 => "Nothing is wrong, and messages get through".into(),
         (0, 0) => "Alerts may be missing".into(),
         (0, _) => format!("{} unknown", things(unknown)),

@@ -41,7 +41,7 @@ pub fn start(
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
                     failed = false;
-                    follow_moves(&endpoint.shared.engine(), &mut answer);
+                    answer.follow_moves(&endpoint.shared.engine());
                     let now = endpoint.shared.clock.now();
                     let senders = senders(&endpoint.shared.engine(), &answer, now);
                     let differences = comparison.compare_all(Instant::now(), &senders, &answer);
@@ -62,20 +62,6 @@ pub fn start(
     });
 }
 
-/// Gives each alert whose exporter has moved the fingerprint under which the engine knows it.
-fn follow_moves(engine: &Engine, answer: &mut Answer) {
-    let listed: Vec<_> = answer
-        .alerts()
-        .map(|alert| (alert.firing(), !alert.is_sent()))
-        .collect();
-    let first = engine.first_fingerprints(&listed);
-    for alert in answer.groups.iter_mut().flat_map(|group| &mut group.alerts) {
-        if let Some(fingerprint) = first.get(&alert.fingerprint) {
-            alert.fingerprint.clone_from(fingerprint);
-        }
-    }
-}
-
 /// What the engine knows of each sender. The default sender comes first, also if it has sent
 /// nothing.
 fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
@@ -92,6 +78,11 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
         ended: listed
             .iter()
             .filter(|alert| engine.has_ended(name, alert) || engine.policy().drops(&alert.labels))
+            .map(|alert| alert.fingerprint.clone())
+            .collect(),
+        returned: listed
+            .iter()
+            .filter(|alert| engine.ended_unsent(name, alert))
             .map(|alert| alert.fingerprint.clone())
             .collect(),
         lacks_watchdog: engine

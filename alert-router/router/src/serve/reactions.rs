@@ -1,28 +1,27 @@
-//! Reads the open messages of a Discord webhook in turn, and carries out what their reactions ask
-//! for.
+//! Reads the messages of a Discord webhook in turn, and tells the engine of their reactions.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Result;
-use gjallarhorn_engine::{
-    Engine, NewReaction, OpenMessage, ReactionChange, ReactionSilence, TargetName,
-};
+use gjallarhorn_engine::{Engine, Event, OpenMessage, ReactionChange, ReactionSilence, TargetName};
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
 
 use crate::api::alertmanager::Alertmanagers;
 use crate::event_loop::EventSender;
-use crate::pages::silences;
 use crate::targets::discord::transport::Webhook;
+use crate::targets::stop_if_gone;
 
 /// Between two requests.
 const PAUSE: Duration = Duration::from_secs(2);
-/// The longest pause after failures. Discord bans an address that goes on using a deleted webhook.
+/// The longest pause after failures.
 const MAX_PAUSE: Duration = Duration::from_secs(300);
 /// The shortest time between two reads of one message, and between two failed requests to
 /// Alertmanager.
 const INTERVAL: Duration = Duration::from_secs(30);
+/// How often a stopped webhook is tried. Discord bans an address that goes on using a deleted one.
+const STOPPED: Duration = Duration::from_secs(3600);
 /// The most messages that are read.
 const MAX_MESSAGES: usize = 100;
 /// So many of them get three of four requests, so that each is read every 40 seconds.
@@ -37,9 +36,12 @@ struct Reader {
     asked: BTreeMap<String, (Instant, Option<OpenMessage>)>,
     requests: u64,
     alertmanager_failed_at: Option<Instant>,
+    /// When the webhook was last found to be gone, or last tried since.
+    tried_at: Option<Instant>,
 }
 
-/// Runs until it is aborted. It sends no request while reactions are off, or nothing is open.
+/// Runs until it is aborted. It sends no request while reactions are off, or no message takes
+/// any.
 pub(super) async fn run(
     webhook: Webhook,
     alertmanagers: Option<Alertmanagers>,
@@ -54,11 +56,13 @@ pub(super) async fn run(
         asked,
         requests: 0,
         alertmanager_failed_at: None,
+        tried_at: None,
     };
     let (mut pause, mut asked_at) = (PAUSE, Instant::now());
     loop {
         sleep(PAUSE).await;
-        reader.end_spent_silences().await;
+        reader.end_old_silences().await;
+        reader.try_stopped_webhook().await;
         if asked_at.elapsed() >= pause
             && let Some(message) = reader.next()
         {
@@ -67,6 +71,8 @@ pub(super) async fn run(
                 Err(error) => {
                     let reason = reader.webhook.secrets.scrub(&format!("{error:#}"));
                     warn!(target_name = %reader.target, reason, "cannot read or confirm reactions");
+                    reader.tried_at = Some(Instant::now());
+                    stop_if_gone(&reader.events, &reader.target, &error).await;
                     MAX_PAUSE.min(pause * 2)
                 }
             };
@@ -121,8 +127,7 @@ impl Reader {
         for reaction in read.reactions.difference(&message.reactions) {
             info!(target_name = %self.target, ?reaction, "a person has reacted");
             let new = message.new_reaction(*reaction, last_read.as_ref());
-            let silences = self.make_silences(&new).await;
-            self.submit(ReactionChange::Added(new, silences)).await?;
+            self.submit(ReactionChange::Added(new, Vec::new())).await?;
         }
         match self
             .open_messages()
@@ -135,31 +140,27 @@ impl Reader {
         }
     }
 
-    /// Returns the silences that were made.
-    async fn make_silences(&self, reaction: &NewReaction) -> Vec<ReactionSilence> {
+    /// A stopped target is tried with its next notification. Without one, it would stay stopped.
+    async fn try_stopped_webhook(&mut self) {
         let shared = &self.webhook.shared;
-        let wanted = shared.engine().silences_for(reaction, shared.clock.now());
-        let Some(until) = wanted.first().map(|silence| silence.until) else {
-            return wanted;
-        };
-        let alerts = wanted
-            .iter()
-            .map(|silence| silence.labels.clone())
-            .collect();
-        let Err(error) = silences::make(self.alertmanagers.as_ref(), alerts, until).await else {
-            return wanted;
-        };
-        warn!(
-            reason = format!("{error:#}"),
-            "cannot make a silence, the reaction only pauses the reminders"
-        );
-        // Some may have been made before the failure.
-        let _ = self.expire(&wanted).await;
-        Vec::new()
+        let status = shared.engine().status(&self.target, shared.clock.now());
+        let is_idle = status.is_some_and(|one| one.stopped && one.waiting == 0 && !one.in_flight);
+        if !is_idle || self.tried_at.is_some_and(|at| at.elapsed() < STOPPED) {
+            return;
+        }
+        self.tried_at = Some(Instant::now());
+        if self.webhook.exists().await {
+            let target = self.target.clone();
+            let _ = self
+                .events
+                .submit(Event::Resumed { target }, Vec::new())
+                .await;
+        }
     }
 
-    /// Both routers of a pair do this, because ending a silence twice does no harm.
-    async fn end_spent_silences(&mut self) {
+    /// Ends the silences that 0.3.0 has made for reactions. Both routers of a pair do this, because
+    /// ending a silence twice does no harm.
+    async fn end_old_silences(&mut self) {
         if self
             .alertmanager_failed_at
             .is_some_and(|at| at.elapsed() < INTERVAL)

@@ -1,22 +1,19 @@
-//! Reloads the configuration: routes, timing and secrets can change while the router runs.
-//!
-//! Everything else needs a restart. A file that changes more is refused, and nothing changes.
+//! Where the configuration comes from, and the secrets that change while the router runs.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{Event, TargetName};
-use gjallarhorn_service::config::{config_file, load};
+use gjallarhorn_engine::Event;
+use gjallarhorn_service::config::{config_file, load, load_with_text};
 use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
-use tracing::{info, warn};
+use tracing::info;
 
 use super::{boot, metrics_page};
 use crate::config::{Config, File, NewerKeys, check, check_newer, deprecated};
 use crate::event_loop::EventSender;
-use crate::pages::access;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
 
@@ -46,7 +43,23 @@ pub struct Overrides {
     pub state_dir: Option<PathBuf>,
 }
 
+/// A configuration that was checked.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Content {
+    pub(crate) config: Config,
+    pub(crate) newer: NewerKeys,
+    /// The keys and values of its file, without comments.
+    pub(super) text: String,
+    /// One sentence for each deprecated key.
+    pub(super) warnings: Vec<String>,
+}
+
 impl Source {
+    /// The file that is read if it exists.
+    pub(super) fn usual_path(&self) -> &Path {
+        self.path.as_deref().unwrap_or(Path::new(DEFAULT_FILE))
+    }
+
     /// The file that is read: the named one, else [`DEFAULT_FILE`] if there is one. Without a file
     /// the defaults apply.
     #[must_use]
@@ -68,16 +81,17 @@ impl Source {
     /// # Errors
     /// In whole sentences: what is wrong and where.
     pub fn read(&self) -> Result<Config, Box<dyn Error + Send + Sync>> {
-        Ok(self.read_all()?.0)
+        Ok(self.content()?.config)
     }
 
     /// The same with the newer keys.
-    pub(crate) fn read_all(&self) -> Result<(Config, NewerKeys), Box<dyn Error + Send + Sync>> {
+    pub(crate) fn content(&self) -> Result<Content, Box<dyn Error + Send + Sync>> {
         let file = self.file();
-        let (mut config, newer) = match &file {
-            Some(path) => load::<File>(path)?.split(),
-            None => File::default().split(),
+        let (keys, text) = match &file {
+            Some(path) => load_with_text::<File>(path)?,
+            None => Default::default(),
         };
+        let (mut config, newer) = keys.split();
         if !self.overrides.listen.is_empty() {
             config.listen.clone_from(&self.overrides.listen);
         }
@@ -90,7 +104,12 @@ impl Source {
         ]
         .concat();
         if wrong.is_empty() {
-            return Ok((config, newer));
+            return Ok(Content {
+                config,
+                newer,
+                text,
+                warnings: self.warnings(),
+            });
         }
         let place = file.map_or_else(String::new, |path| format!("{}: ", path.display()));
         Err(wrong
@@ -102,7 +121,8 @@ impl Source {
     }
 }
 
-/// What SIGHUP does.
+/// A reload that applies only routes, timing and secrets, and refuses a file that changes more.
+#[deprecated(since = "0.4.0", note = "`serve::run` applies the whole file")]
 pub fn reloader(
     source: Source,
     running: Arc<Config>,
@@ -111,62 +131,24 @@ pub fn reloader(
     secrets: Arc<Secrets>,
 ) -> impl FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send + 'static {
     move || {
-        let (config, newer) = source.read_all()?;
-        source
-            .warnings()
-            .iter()
-            .for_each(|warning| warn!("{warning}"));
-        if let Some(section) = running.needs_restart(&config) {
-            return Err(format!(
-                "`{section}` has changed, and that needs a restart; nothing was changed"
-            )
-            .into());
+        let config = source.read()?;
+        let mut applied = Config::clone(&running);
+        applied.routes.clone_from(&config.routes);
+        applied.inhibit_rules.clone_from(&config.inhibit_rules);
+        applied.timing.clone_from(&config.timing);
+        applied.external_url.clone_from(&config.external_url);
+        if applied != config {
+            return Err("more than routes and timing has changed; nothing was changed".into());
         }
         let policy = boot::policy(&config).map_err(|error| error.to_string())?;
-        let configured = {
-            let mut engine = shared.engine();
-            engine.set_policy(policy);
-            engine.configured()
-        };
+        shared.engine().set_policy(policy);
+        let configured = shared.engine().configured();
         events.submit_blocking(configured)?;
-        if let Some(event) = apply_newer_keys(&shared, &config, newer) {
-            events.submit_blocking(event)?;
-        }
-        configure_pages(&shared, &config);
         let secrets = secrets.refresh(&environment);
-        shared.announce(u64::MAX);
         Ok(format!(
             "routes and timing are in force, {secrets} secrets have changed"
         ))
     }
-}
-
-/// Puts the newer keys into force. Returns the event that the engine needs for that.
-pub(super) fn apply_newer_keys(
-    shared: &Shared,
-    config: &Config,
-    newer: NewerKeys,
-) -> Option<Event> {
-    *shared.weekly_report() = newer.weekly_report.into_iter().map(TargetName).collect();
-    let targets = config.discord.keys().filter(|_| newer.reactions);
-    shared
-        .engine()
-        .read_reactions(targets.cloned().map(TargetName).collect())
-}
-
-/// Gives the pages their path and their warnings, and logs these.
-pub(super) fn configure_pages(shared: &Shared, config: &Config) {
-    let url = config
-        .external_url
-        .as_deref()
-        .and_then(|url| url::Url::parse(url).ok())
-        .filter(url::Url::has_host);
-    let mut site = shared.site();
-    site.prefix = url
-        .map(|url| url.path().trim_end_matches('/').to_owned())
-        .unwrap_or_default();
-    site.warnings = access::warnings_with(config, site.has_users);
-    site.warnings.iter().for_each(|warning| warn!("{warning}"));
 }
 
 /// Looks at the secret files now and then; a target that was stopped for its secret is tried again

@@ -17,11 +17,12 @@ use tracing::{info, warn};
 
 use crate::ledger::reader::LedgerReader;
 use crate::pages::Controls;
+use crate::pages::muted::Mutes;
 use crate::secrets::Credentials;
-use crate::targets::delivered;
 use crate::targets::discord::request;
 use crate::targets::discord::transport::Webhook;
 use crate::targets::mail::Mail;
+use crate::targets::{delivered, stop_if_gone};
 
 /// The local hour on Sunday at which a report is due.
 const HOUR: i64 = 9;
@@ -35,6 +36,7 @@ const WAIT: Duration = Duration::from_secs(10 * 60);
 pub(super) struct Reporter {
     pub(super) controls: Arc<Controls>,
     pub(super) ledger: Arc<LedgerReader>,
+    pub(super) mutes: Arc<Mutes>,
     pub(super) webhooks: Vec<Webhook>,
     pub(super) mail: Option<Mail>,
     pub(super) credentials: Credentials,
@@ -59,6 +61,10 @@ impl Reporter {
             for target in targets {
                 if let Err(error) = self.send_if_due(&target).await {
                     warn!(target_name = %target, reason = format!("{error:#}"), "weekly report not sent");
+                    // Only a webhook is tried again without a notification.
+                    if self.webhooks.iter().any(|webhook| webhook.name == target.0) {
+                        stop_if_gone(&self.controls.events, &target, &error).await;
+                    }
                     pause = WAIT;
                 }
             }
@@ -87,7 +93,7 @@ impl Reporter {
     }
 
     async fn send(&self, target: &TargetName) -> Result<()> {
-        let report = content::report(&self.controls, &self.ledger).await;
+        let report = content::report(&self.controls, &self.ledger, &self.mutes).await;
         if let Some(webhook) = self
             .webhooks
             .iter()

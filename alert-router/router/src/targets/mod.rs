@@ -10,8 +10,8 @@ mod form;
 mod section;
 pub mod setup;
 
-pub(crate) use section::delivered;
 pub use section::{BoxFuture, Section, TestMessage};
+pub(crate) use section::{Gone, delivered, stop_if_gone};
 
 pub mod discord;
 pub mod mail;

@@ -6,10 +6,12 @@ use std::pin::Pin;
 
 use anyhow::{Result, bail};
 use gjallarhorn_engine::{
-    ChatMessage, Importance, Outcome, Preview, PushMessage, Severity, Span, Target,
+    ChatMessage, Engine, Importance, Outcome, Preview, PushMessage, Severity, Span, Target,
+    TargetName,
 };
 use gjallarhorn_service::secret::SecretFile;
 
+use crate::event_loop::EventSender;
 use crate::secrets::Credentials;
 use crate::worker::Workers;
 
@@ -36,6 +38,11 @@ pub trait Section {
     /// The files with secrets.
     fn secret_files(&self) -> Vec<&SecretFile> {
         Vec::new()
+    }
+
+    /// Those of the target `name`.
+    fn secret_files_of(&self, _name: &str) -> Vec<&SecretFile> {
+        self.secret_files()
     }
 
     /// The files with additional root certificates.
@@ -140,10 +147,24 @@ pub(super) fn check_each<'a, T>(
 pub(crate) fn delivered(outcome: Outcome) -> Result<()> {
     match outcome {
         Outcome::Delivered { .. } => Ok(()),
+        Outcome::Gone { reason } => bail!(Gone(reason)),
         Outcome::Refused { reason }
         | Outcome::Retry { reason, .. }
-        | Outcome::Gone { reason }
         | Outcome::Ambiguous { reason } => bail!("{reason}"),
         Outcome::MessageGone => bail!("the message is gone"),
+    }
+}
+
+/// The error for [`Outcome::Gone`].
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub(crate) struct Gone(pub(crate) String);
+
+/// Stops a target if a request that is no notification has found it gone. The other targets are
+/// then told.
+pub(crate) async fn stop_if_gone(events: &EventSender, target: &TargetName, error: &anyhow::Error) {
+    if let Some(Gone(reason)) = error.downcast_ref() {
+        let gone = Engine::target_gone(target.clone(), reason.clone());
+        let _ = events.submit(gone, Vec::new()).await;
     }
 }

@@ -213,14 +213,18 @@ pub(super) enum NewerVerb {
     /// Show the hosts and their versions, the open alerts, and when alerts were last proven to
     /// arrive
     ///
-    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers,
-    /// even while alerts are open.
+    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers and
+    /// runs with the file, even while alerts are open.
     #[command(display_order = 2)]
     Status {
         /// Print JSON
         #[arg(long)]
         json: bool,
     },
+    /// Make the running router apply its file; exit code 1 if it refuses
+    ///
+    /// `systemctl reload gjallarhorn-router` runs this.
+    Reload,
     /// Keep deleting the pod of a router if it is neither ready nor up to date; the Helm chart runs
     /// this
     #[command(hide = true)]

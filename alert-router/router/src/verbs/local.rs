@@ -51,6 +51,28 @@ pub async fn ask(
     path: &str,
 ) -> Result<String> {
     let endpoint = &config.endpoint;
+    let (status, answer) = request(web_config, config, method, path).await?;
+    match status {
+        200 => Ok(answer),
+        401 if endpoint.bearer_token_files.is_empty() && endpoint.basic_auth.is_none() => {
+            bail!(
+                "the running router refuses this; run it with sudo, and with the router's configuration"
+            )
+        }
+        401 => bail!("the running router refuses the token of this configuration; reload it"),
+        404 => bail!("the running router is older than this program; restart it"),
+        _ => bail!("{}", answer.trim_end()),
+    }
+}
+
+/// The same with the status of any answer.
+pub(super) async fn request(
+    web_config: Option<&Path>,
+    config: &Config,
+    method: Method,
+    path: &str,
+) -> Result<(u16, String)> {
+    let endpoint = &config.endpoint;
     let password = endpoint.basic_auth.iter().map(|basic| &basic.password_file);
     let credentials = Credentials::read(
         &endpoint
@@ -74,17 +96,7 @@ pub async fn ask(
         .await
         .context("the router does not answer; is it running?")?;
     let answer = String::from_utf8_lossy(&response.body).into_owned();
-    match response.status {
-        200 => Ok(answer),
-        401 if endpoint.bearer_token_files.is_empty() && endpoint.basic_auth.is_none() => {
-            bail!(
-                "the running router refuses this; run it with sudo, and with the router's configuration"
-            )
-        }
-        401 => bail!("the running router refuses the token of this configuration; restart it"),
-        404 => bail!("the running router is older than this program; restart it"),
-        _ => bail!("{}", answer.trim_end()),
-    }
+    Ok((response.status, answer))
 }
 
 /// Asks the running router which webhooks have arrived.

@@ -12,6 +12,7 @@ mod pods;
 mod prometheus_version;
 mod receiver;
 pub mod render;
+mod running;
 pub mod send_test;
 pub mod serve;
 pub mod setup;
@@ -48,6 +49,7 @@ pub fn run_matches(matches: &clap::ArgMatches) -> Result<ExitCode, clap::Error> 
     };
     Ok(match verb {
         NewerVerb::Status { json } => status::run(&options, json),
+        NewerVerb::Reload => running::reload(&options),
         NewerVerb::ReplaceStuckPods { sets } => stuck_pods::run(&options, &sets),
     })
 }

@@ -12,7 +12,7 @@ use gjallarhorn_service::runtime;
 use serde_json::json;
 
 use super::cli::Options;
-use super::{FAILED, WRONG, complain, print, read, serve};
+use super::{FAILED, WRONG, complain, print, read, running, serve};
 use crate::config::Config;
 use crate::secrets::Credentials;
 use crate::serve::reload::DEFAULT_FILE;
@@ -38,10 +38,15 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
         print(&no_target(source.file().as_deref()));
         return FAILED.into();
     }
+    // The tests are sent as the file says, and alerts as the running router was told.
+    if let Some(mistake) = running::compare(options).mistake() {
+        print(&format!("Nothing was sent: {mistake}\n"));
+        return FAILED.into();
+    }
     match runtime::block_on(async { send(&config, targets).await }) {
         Ok(0) => {
             print(QUESTION);
-            let has_reactions = source.read_all().is_ok_and(|(_, newer)| newer.reactions);
+            let has_reactions = source.content().is_ok_and(|file| file.newer.reactions);
             if has_reactions && let Err(error) = runtime::block_on(try_reactions(&config, targets))
             {
                 complain(error.as_ref());

@@ -9,7 +9,7 @@ use gjallarhorn_client::Method;
 use gjallarhorn_service::runtime;
 
 use super::cli::Options;
-use super::{WRONG, local, read, report, serve};
+use super::{FAILED, WRONG, local, read, report, running, serve};
 use crate::pages::ago;
 use crate::pages::overview::{Host, Overview, PATH, State};
 
@@ -17,20 +17,30 @@ pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
     let Some(config) = read(&serve::source(options)) else {
         return WRONG.into();
     };
-    let shown = |body: String| -> Result<String> {
-        let overview = serde_json::from_str(&body)
-            .context("another program answers at the router's address")?;
-        Ok(if is_json { body } else { text(&overview) })
+    let mistake = running::compare(options).mistake();
+    let config = match mistake {
+        Some(_) => running::last_config(options).unwrap_or(config),
+        None => config,
     };
-    report(
-        runtime::block_on(local::ask(
-            options.web_config.as_deref(),
-            &config,
-            Method::GET,
-            PATH,
-        ))
-        .and_then(shown),
-    )
+    let shown = |body: String| -> Result<String> {
+        let mut overview: Overview = serde_json::from_str(&body)
+            .context("another program answers at the router's address")?;
+        let Some(mistake) = &mistake else {
+            return Ok(if is_json { body } else { text(&overview) });
+        };
+        overview.add_problem(format!("The file is not in force: {mistake}"));
+        if is_json {
+            return Ok(serde_json::to_string_pretty(&overview)? + "\n");
+        }
+        Ok(text(&overview))
+    };
+    let web_config = options.web_config.as_deref();
+    let answer = runtime::block_on(local::ask(web_config, &config, Method::GET, PATH));
+    let code = report(answer.and_then(shown));
+    if mistake.is_some() {
+        return FAILED.into();
+    }
+    code
 }
 
 fn text(overview: &Overview) -> String {
@@ -70,8 +80,9 @@ fn text(overview: &Overview) -> String {
         [chain].into_iter().chain(overview.problems.clone()),
     );
     format!(
-        "{title}\n{}{}{router}",
+        "{title}\n{}{}{}{router}",
         section("Open", open),
+        section("Muted", overview.muted.iter().cloned()),
         section("Hosts", hosts)
     )
 }

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use gjallarhorn_service::bounded;
 pub(super) use gjallarhorn_setup::system::{restart, run, systemctl, until};
 
-use crate::names::{is_this_machine, short, without_port};
+pub(super) use crate::names::hostname;
+use crate::names::{is_this_machine, without_port};
 
 /// The names that the services of the three servers usually have, Debian's first.
 pub(super) const PROMETHEUS_UNITS: &[&str] = &["prometheus.service"];
@@ -100,16 +101,4 @@ impl CommandLine {
         addresses.peek().is_some()
             && addresses.all(|address| is_this_machine(without_port(address)))
     }
-}
-
-/// The name of this machine, without its domain.
-pub(super) fn hostname() -> String {
-    let name = nix::unistd::gethostname()
-        .ok()
-        .and_then(|name| name.into_string().ok())
-        .unwrap_or_default();
-    Some(short(&name))
-        .filter(|name| !name.is_empty())
-        .unwrap_or("localhost")
-        .to_owned()
 }

@@ -145,6 +145,37 @@ fn only_a_browser_that_has_logged_in_is_on_it_and_can_take_that_back() {
 }
 
 #[test]
+fn the_page_of_the_newest_episode_keeps_its_name_and_runbook_after_the_end() {
+    let router = Router::with_token("");
+    send(
+        &router,
+        "ZfsPoolSuspended",
+        "critical",
+        "tank",
+        "firing",
+        10,
+    );
+    router.until("/preview", "has ZfsPoolSuspended");
+    let path = links(&router, "/").remove(0);
+    send(
+        &router,
+        "ZfsPoolSuspended",
+        "critical",
+        "tank",
+        "resolved",
+        10,
+    );
+    router.until("/v1/ledger", "new message: it is over");
+    let page = router.ask("GET", &path, "").1;
+    assert!(
+        page.contains("pool tank has ZfsPoolSuspended</h1>")
+            && page.contains("zpool clear <var")
+            && !page.contains("left out"),
+        "{page}"
+    );
+}
+
+#[test]
 fn the_history_filters_and_an_earlier_episode_keeps_its_page() {
     let router = Router::with_token("");
     send(&router, "ZfsPoolDegraded", "critical", "tank", "firing", 10);

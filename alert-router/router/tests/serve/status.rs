@@ -69,6 +69,13 @@ fn the_state_follows_the_watchdog_the_hosts_and_the_alerts() {
 }
 
 #[test]
+fn an_alertmanager_that_does_not_answer_is_a_problem() {
+    let router = Router::with_token("alertmanagers: ['http://127.0.0.1:1']\n");
+    let problems = status(&router)["problems"].to_string();
+    assert!(problems.contains("its alerts are not known"), "{problems}");
+}
+
+#[test]
 fn without_hosts_the_state_is_unknown_and_says_why() {
     let empty = format!("prometheus: {}\n", scrapes::answering(|_| Vec::new()));
     let broken = format!("prometheus: {}\n", scrapes::answering(|_| vec![json!(1)]));

@@ -346,6 +346,19 @@ proptest::proptest! {
     }
 
     #[test]
+    fn the_text_without_comments_means_the_same(names in proptest::collection::vec("\\PC{0,12}", 0..3), time in "9 ?m|'90s'|90") {
+        let pools: Vec<_> = names.iter().map(|name| serde_json::json!({"name": name})).collect();
+        let text = format!("# planted\nlisten: []\nzfs:\n  interval: {time} # planted\n  pools: {}\n", serde_json::json!(pools));
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("c.yaml");
+        std::fs::write(&path, text).unwrap();
+        if let Ok((config, bare)) = load_with_text::<Config>(&path) {
+            assert!(!bare.contains("planted"), "{bare}");
+            assert_eq!(parse::<Config>("", &bare).unwrap(), config);
+        }
+    }
+
+    #[test]
     fn any_typing_of_a_file_means_the_same(
         key in "[sS]tale[-_]?[aA]fter",
         time in "90 ?(m|min|minutes|MIN)|1[.,]5 ?(h|H|hours)|1h ?30m",

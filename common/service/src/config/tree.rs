@@ -36,6 +36,39 @@ pub(super) enum Value {
     Map(Vec<(Node, Node)>),
 }
 
+impl Node {
+    /// Appends the entries of a list or a map, one on each line.
+    pub(super) fn write(&self, depth: usize, out: &mut String) {
+        let entries: Vec<(String, &Node)> = match &self.value {
+            Value::List(items) => items.iter().map(|item| ("-".to_owned(), item)).collect(),
+            Value::Map(entries) => {
+                let entries = entries.iter();
+                entries
+                    .map(|(key, value)| (key.scalar() + ":", value))
+                    .collect()
+            }
+            _ => return,
+        };
+        for (start, value) in entries {
+            let line = format!("{}{start} {}", "  ".repeat(depth), value.scalar());
+            out.push_str(line.trim_end());
+            out.push('\n');
+            value.write(depth + 1, out);
+        }
+    }
+
+    /// What stands on its own line.
+    fn scalar(&self) -> String {
+        match &self.value {
+            // A string of JSON is one of YAML too.
+            Value::Text => serde_json::Value::from(self.text.as_str()).to_string(),
+            Value::List(items) if items.is_empty() => "[]".to_owned(),
+            Value::Map(entries) if entries.is_empty() => "{}".to_owned(),
+            _ => self.text.clone(),
+        }
+    }
+}
+
 pub(super) fn read(text: &str) -> Result<Node, Error> {
     let mut root = Shape(&Cell::new(0)).deserialize(yaml_serde::Deserializer::from_str(text))?;
     Texts {

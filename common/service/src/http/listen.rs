@@ -55,6 +55,15 @@ impl Listeners {
         Listeners { sockets }
     }
 
+    /// The same sockets once more. They stay open until both are dropped.
+    ///
+    /// # Errors
+    /// The process has too many open files.
+    pub fn try_clone(&self) -> io::Result<Listeners> {
+        let sockets: io::Result<Vec<_>> = self.sockets.iter().map(TcpListener::try_clone).collect();
+        Ok(Listeners { sockets: sockets? })
+    }
+
     /// The addresses, with the actual port where port 0 was given.
     #[must_use]
     pub fn addresses(&self) -> Vec<SocketAddr> {

@@ -72,6 +72,8 @@ impl Server {
         dispatcher.drained().await;
         for task in tasks {
             task.abort();
+            // Its socket is closed only then, and the program may want the port again.
+            let _ = task.await;
         }
         Ok(())
     }

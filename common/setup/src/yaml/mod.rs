@@ -71,6 +71,10 @@ impl Edit {
         &self.comment
     }
 
+    pub(crate) fn adds(&self, item: &Value) -> bool {
+        self.action != Action::Remove && tree(&self.item).is_ok_and(|own| own == *item)
+    }
+
     /// The text with this change.
     ///
     /// # Errors

@@ -68,6 +68,9 @@ alertmanager:
   alertmanagerSpec:
     # For the silences.
     storage: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}
+    # The Secret with which Alertmanager itself tells you that the router is down. Its key `url` is your Discord webhook with /slack at its end.
+    volumes: [{name: router-down, secret: {secretName: router-down, optional: true}}]
+    volumeMounts: [{name: router-down, mountPath: /etc/alertmanager/secrets/router-down, readOnly: true}]
   config:
     # The router knows which alerts explain which others. But it announces each late critical alert, and these repeat ours after 30 minutes.
     inhibit_rules:
@@ -80,9 +83,17 @@ alertmanager:
       group_wait: 10s
       group_interval: 1m
       repeat_interval: 4h
-      # The router notices when the Watchdog stops.
-      routes: [{matchers: ['alertname="Watchdog"'], repeat_interval: 1m}]
+      routes:
+        # The router notices when the Watchdog stops.
+        - {matchers: ['alertname="Watchdog"'], repeat_interval: 1m}
+        - {matchers: ['alertname="RouterDown"'], routes: [{receiver: without-router, continue: true}, {receiver: gjallarhorn}]}
     receivers:
+      - name: without-router
+        slack_configs:
+          - api_url_file: /etc/alertmanager/secrets/router-down/url
+            title: '🔴 Prometheus does not see the alert router, alerts may be missing. Look at its pod'
+            title_link: ''
+            text: '`kubectl get pods -A -o wide -l app.kubernetes.io/component=router`'
       - name: gjallarhorn
         webhook_configs:
           - url: http://gjallarhorn-router.gjallarhorn:19193/v1/alertmanager

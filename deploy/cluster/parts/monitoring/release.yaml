@@ -98,11 +98,22 @@ spec:
         nodeSelector: {monitoring: "true"}
         # two-routers: replicas: 2
         # two-routers: podAntiAffinity: hard
-        # Optional, because the part gjallarhorn brings this Secret later.
-        volumes: [{name: token, secret: {secretName: token, optional: true}}]
-        volumeMounts: [{name: token, mountPath: /etc/alertmanager/secrets/token, readOnly: true}]
+        # Optional, because the part gjallarhorn brings these Secrets later.
+        volumes:
+          - {name: token, secret: {secretName: token, optional: true}}
+          - {name: router-down, secret: {secretName: router-down, optional: true}}
+        volumeMounts:
+          - {name: token, mountPath: /etc/alertmanager/secrets/token, readOnly: true}
+          - {name: router-down, mountPath: /etc/alertmanager/secrets/router-down, readOnly: true}
       config:
+        # two-routers: route: {routes: [{matchers: ['alertname="Watchdog"'], repeat_interval: 1m}]} # Each router reports the other one.
         receivers:
+          - name: without-router
+            slack_configs:
+              - api_url_file: /etc/alertmanager/secrets/router-down/url
+                title: '🔴 Prometheus does not see the alert router, alerts may be missing. Look at its pod'
+                title_link: ''
+                text: '`kubectl get pods -A -o wide -l app.kubernetes.io/component=router`'
           - name: gjallarhorn
             webhook_configs:
               - url: http://gjallarhorn-router.gjallarhorn:19193/v1/alertmanager

@@ -126,6 +126,7 @@ spec:
           args: [serve{{ if not .tokenSecret }}, --allow-unauthenticated{{ end }}{{ include "gjallarhorn.webFlag" $ }}]
           env:
             - {name: TZ, value: {{ .timeZone | default "UTC" | quote }}}
+            - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
             {{- with include "gjallarhorn.commands" $ | fromYamlArray }}
             - name: GJALLARHORN_COMMANDS
               value: {{ toJson . | quote }}

@@ -2122,7 +2122,7 @@ spec:
             wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
           condition: up{job=~".*gjallarhorn-router.*"} == 0
           description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified
-            until the router is back. This mail was sent by Alertmanager itself.
+            until the router is back.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'

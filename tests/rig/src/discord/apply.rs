@@ -36,6 +36,7 @@ pub(crate) fn apply(
                 .for_each(|one| one.deleted = true);
             Answer::empty()
         }
+        Action::Create if route.is_slack => create_from_slack(state, now, &webhook, asked, notes),
         Action::Create => create(state, now, &webhook, asked, notes),
         Action::EditMessage | Action::LookMessage | Action::DeleteMessage => {
             let found = state.messages.iter().position(|message| {
@@ -116,6 +117,43 @@ fn create(
         Answer::json(200, &body)
     } else {
         Answer::empty()
+    }
+}
+
+/// Slack's attachments become embeds, and the answer is Slack's too.
+fn create_from_slack(
+    state: &mut State,
+    now: Duration,
+    webhook: &Webhook,
+    asked: &Asked,
+    notes: &mut Notes,
+) -> Answer {
+    let slack: Value = serde_json::from_slice(&asked.body).unwrap_or_default();
+    let attachments = slack["attachments"].as_array().into_iter().flatten();
+    let embeds: Vec<Value> = attachments
+        .map(|one| json!({"title": one["title"], "description": one["text"]}))
+        .collect();
+    let content = slack["text"].as_str().unwrap_or_default();
+    let body = json!({"content": content, "embeds": embeds})
+        .to_string()
+        .into_bytes();
+    let answer = create(
+        state,
+        now,
+        webhook,
+        &Asked {
+            body,
+            ..asked.clone()
+        },
+        notes,
+    );
+    if answer.status >= 300 {
+        return answer;
+    }
+    Answer {
+        status: 200,
+        headers: vec![("content-type", "text/html; charset=utf-8".to_owned())],
+        body: b"ok".to_vec(),
     }
 }
 

@@ -34,6 +34,8 @@ pub(crate) struct Route {
     pub(crate) webhook: String,
     pub(crate) token: String,
     pub(crate) message: Option<String>,
+    /// The path that takes messages in Slack's format.
+    pub(crate) is_slack: bool,
 }
 
 /// What is asked of a webhook.
@@ -80,7 +82,7 @@ impl Asked {
 }
 
 impl Route {
-    /// `/api[/v10]/webhooks/{id}/{token}[/messages/{id}]`, as documented.
+    /// `/api[/v10]/webhooks/{id}/{token}[/slack|/messages/{id}]`, as documented.
     pub(crate) fn parse(path: &str) -> Option<Self> {
         let rest = path.strip_prefix("/api/")?;
         let rest = match rest.split_once('/') {
@@ -89,7 +91,9 @@ impl Route {
         };
         let parts: Vec<&str> = rest.split('/').collect();
         let (webhook, token, message) = match parts.as_slice() {
-            ["webhooks", webhook, token] => (webhook, token, None),
+            ["webhooks", webhook, token] | ["webhooks", webhook, token, "slack"] => {
+                (webhook, token, None)
+            }
             ["webhooks", webhook, token, "messages", message] => {
                 (webhook, token, Some((*message).to_owned()))
             }
@@ -99,6 +103,7 @@ impl Route {
             webhook: (*webhook).to_owned(),
             token: (*token).to_owned(),
             message,
+            is_slack: parts.get(3) == Some(&"slack"),
         })
     }
 
@@ -106,6 +111,7 @@ impl Route {
     pub(crate) fn action(&self, method: &str) -> Option<Action> {
         Some(match (method, self.message.is_some()) {
             ("POST", false) => Action::Create,
+            _ if self.is_slack => return None,
             ("GET", false) => Action::Look,
             ("DELETE", false) => Action::Delete,
             ("PATCH", true) => Action::EditMessage,

@@ -55,6 +55,15 @@ pub(super) enum Kind {
     NoRules,
     /// It has only the Watchdog alert of another project.
     OtherRules,
+    /// `router.yaml` has a typing error.
+    BadFile,
+    /// The router starts, and may not read the file with its webhook.
+    UnreadableSecret,
+    WebhookDeleted,
+    /// The disk of the router and Prometheus.
+    CardFull,
+    CardReadOnly,
+    RouterStopped,
 }
 
 impl Kind {
@@ -65,8 +74,21 @@ impl Kind {
         )
     }
 
+    /// Whether no alert of a rule can be told while it lasts.
+    pub(super) fn stops_alerts(&self) -> bool {
+        self.breaks_chain()
+            || matches!(
+                self,
+                Kind::CardFull | Kind::CardReadOnly | Kind::RouterStopped
+            )
+    }
+
+    pub(super) fn stops_discord(&self) -> bool {
+        matches!(self, Kind::UnreadableSecret | Kind::WebhookDeleted)
+    }
+
     pub(super) fn hides_others(&self) -> bool {
-        self.breaks_chain() || *self == Kind::Off
+        self.stops_alerts() || *self == Kind::Off
     }
 
     fn is_of_pool(&self) -> bool {
@@ -110,6 +132,8 @@ pub(super) enum Event {
     SetUpAgain,
     AddGuest,
     RemoveGuest,
+    /// The monitoring host dies, and a new one with another address gets its saved files.
+    Rebuild,
 }
 
 /// The two warnings that are never repaired.

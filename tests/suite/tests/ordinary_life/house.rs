@@ -6,18 +6,19 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use gjallarhorn_rig::debian::{self, Debian, NETWORK, TIMEOUT};
 use gjallarhorn_rig::home_network::dnsmasq;
 use gjallarhorn_rig::namespaces::Namespaces;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::unix_now;
+use gjallarhorn_suite::tree;
 
 use super::events::{Fault, Host, Kind, Start};
 use super::pause;
 use super::phone::Phone;
-use crate::installed::{FILL, follow_the_readme, packages_in, types};
+use crate::installed::{FILL, add_disk, follow_the_readme, packages_in, types};
 
 const MACHINE: &str = "
 mkdir -p /srv/machine/sys/fs/ext4 /etc/systemd/system/gjallarhorn-exporter.service.d
@@ -36,8 +37,17 @@ printf '[Service]\\nExecStart=/usr/lib/systemd/systemd-socket-proxyd internet.la
 systemctl enable --now to-PORT.socket";
 const OTHER_RULES: &str = "groups: [{name: general, rules: [{alert: Watchdog, expr: vector(1), labels: {severity: none}}]}]";
 
+const ROUTER_FILE: &str = "/etc/gjallarhorn/router.yaml";
+const WEBHOOK_FILE: &str = "/etc/gjallarhorn/discord-url";
+const RELOAD: &str = "systemctl reload gjallarhorn-router";
+/// A small disk for the data of the router and Prometheus.
+const CARD: &str = "/var/card";
+/// The last part of the address of a monitoring host that was rebuilt.
+pub(super) const NEW_ADDRESS: u8 = 9;
+
 #[derive(Debug)]
 pub(super) struct House {
+    suite: String,
     hosts: Vec<Debian>,
     pub(super) phone: Phone,
     dns: Option<Running>,
@@ -50,6 +60,7 @@ impl House {
         let switch = debian::switch()?;
         let phone = switch.beside(|| Phone::start(format!("{NETWORK}.1").parse()?))?;
         let mut house = House {
+            suite: suite.to_owned(),
             hosts: Vec::new(),
             phone,
             dns: None,
@@ -57,11 +68,7 @@ impl House {
         };
         house.start_dns()?;
         for host in Host::ALL {
-            let debian = Debian::boot(suite, host.name(), number(host), &house.switch)?;
-            debian.shell(&format!(
-                "printf 'search lan\\nnameserver {NETWORK}.1\\n' >/etc/resolv.conf"
-            ))?;
-            begin_the_day(&debian)?;
+            let debian = house.new_host(host, number(host))?;
             if host != Host::Monitor {
                 debian.shell(MACHINE)?;
             }
@@ -75,16 +82,67 @@ impl House {
             }
             house.hosts.push(debian);
         }
-        for port in [
-            house.phone.discord.address().port(),
-            house.phone.mail.port(),
-        ] {
-            house
-                .monitor()
-                .shell(&FORWARD.replace("PORT", &port.to_string()))?;
-        }
         house.give_packages(packages)?;
         Ok(house)
+    }
+
+    fn new_host(&self, host: Host, number: u8) -> Result<Debian> {
+        let debian = Debian::boot(&self.suite, host.name(), number, &self.switch)?;
+        debian.shell(&format!(
+            "printf 'search lan\\nnameserver {NETWORK}.1\\n' >/etc/resolv.conf"
+        ))?;
+        begin_the_day(&debian)?;
+        if host == Host::Monitor {
+            for port in [self.phone.discord.address().port(), self.phone.mail.port()] {
+                debian.shell(&FORWARD.replace("PORT", &port.to_string()))?;
+            }
+        }
+        Ok(debian)
+    }
+
+    /// Puts the data of the router and Prometheus on one small disk, before they are installed.
+    pub(super) fn add_card(&self) -> Result<()> {
+        add_disk(self.monitor(), CARD)?;
+        let bind = format!(
+            "for name in gjallarhorn-router prometheus; do mkdir -p {CARD}/$name; mount --mkdir --bind {CARD}/$name /var/lib/$name; done"
+        );
+        self.monitor()
+            .shell(&format!("{bind}; echo '{bind}' >>disk-var-card.sh"))
+            .map(drop)
+    }
+
+    /// Follows docs/install.md. Returns what `status` said before and after.
+    pub(super) fn rebuild(&mut self, packages: &[PathBuf]) -> Result<[String; 2]> {
+        let page = tree::read(&checkout().join("docs/install.md"))?;
+        let section = page
+            .split("\n## ")
+            .find(|one| one.starts_with("Save and rebuild"));
+        let lines = section.context("the page has no such section")?.lines();
+        let commands: Vec<&str> = lines.filter_map(|line| line.strip_prefix("    ")).collect();
+        let [save, restore @ ..] = &commands[..] else {
+            bail!("the section has no commands");
+        };
+        let before = self.status()?;
+        types(self.monitor(), save, &[])?;
+        let saved = self
+            .monitor()
+            .shell("base64 -w0 *.tar.gz; echo; ls *.tar.gz")?;
+        let (content, name) = saved.trim().split_once('\n').context("nothing was saved")?;
+        self.host(Host::Monitor).cut_power()?;
+        *self.host(Host::Monitor) = self.new_host(Host::Monitor, NEW_ADDRESS)?;
+        self.give_packages(packages)?;
+        self.monitor()
+            .shell(&format!("echo {content} | base64 -d >{name}"))?;
+        for command in restore {
+            types(self.monitor(), command, &[])?;
+        }
+        // Prometheus scrapes each host within this time.
+        pause(30)?;
+        Ok([before, self.status()?])
+    }
+
+    fn status(&self) -> Result<String> {
+        types(self.monitor(), "sudo gjallarhorn-router status", &[])
     }
 
     pub(super) fn host(&mut self, host: Host) -> &mut Debian {
@@ -121,14 +179,7 @@ impl House {
     /// The commands of README.md with the answers that it suggests, and then mail as a second
     /// target.
     pub(super) fn install(&self) -> Result<()> {
-        follow_the_readme(
-            &self.hosts,
-            &self
-                .phone
-                .discord
-                .url()
-                .replace(&format!("{NETWORK}.1"), "127.0.0.1"),
-        )?;
+        follow_the_readme(&self.hosts, &at_home(&self.phone.discord.url()))?;
         self.set_up(&format!(
             "--mail-server 127.0.0.1:{} --mail-to me@example.org",
             self.phone.mail.port()
@@ -205,6 +256,35 @@ impl House {
                 );
                 format!("echo '{OTHER_RULES}' >/etc/prometheus/other-rules.yaml; {rules}")
             }
+            Kind::BadFile if is_on => format!(
+                "sed -i.good '/webhook_url_file/a\\    mention: 1' {ROUTER_FILE}; ! {RELOAD}"
+            ),
+            Kind::BadFile => format!("mv {ROUTER_FILE}.good {ROUTER_FILE}; {RELOAD}"),
+            Kind::UnreadableSecret if is_on => {
+                format!("chmod g-r {WEBHOOK_FILE}; systemctl restart gjallarhorn-router")
+            }
+            Kind::UnreadableSecret => format!("chmod g+r {WEBHOOK_FILE}"),
+            Kind::WebhookDeleted if is_on => {
+                self.phone.discord.delete_webhook();
+                return Ok(());
+            }
+            Kind::WebhookDeleted => {
+                let url = at_home(&self.phone.discord.add_webhook(true));
+                self.monitor().shell(&format!("echo {url} >new-webhook"))?;
+                return self.set_up("--discord-webhook-url-file new-webhook");
+            }
+            Kind::CardFull if is_on => FILL.replace("/var/data", CARD),
+            Kind::CardFull => format!("rm {CARD}/large"),
+            // What ext4 does after an error.
+            Kind::CardReadOnly if is_on => {
+                format!("mount -o remount,errors=remount-ro,abort {CARD} || true")
+            }
+            // The reboot that follows mounts it anew.
+            Kind::CardReadOnly => return Ok(()),
+            Kind::RouterStopped => format!(
+                "systemctl {} gjallarhorn-router",
+                if is_on { "stop" } else { "start" }
+            ),
             Kind::Off => bail!("a host that is off takes no commands"),
             Kind::Drained | Kind::Crashing | Kind::AtLimit => bail!("only a cluster has that"),
         };
@@ -269,6 +349,11 @@ pub(super) fn begin_the_day(host: &Debian) -> Result<()> {
     let zone = format!("Etc/GMT{:+}", west.cast_signed() - 12);
     host.shell(&format!("ln -sf /usr/share/zoneinfo/{zone} /etc/localtime"))
         .map(drop)
+}
+
+/// A URL of the internet, as the monitoring host reaches it.
+fn at_home(url: &str) -> String {
+    url.replace(&format!("{NETWORK}.1"), "127.0.0.1")
 }
 
 /// The last part of the address of a host.

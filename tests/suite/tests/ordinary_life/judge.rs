@@ -49,7 +49,12 @@ impl Fault {
         match &self.kind {
             // Their rules wait for ten minutes.
             Kind::Off | Kind::Drained | Kind::Crashing => 14 * MINUTE,
-            Kind::DiskFull => 9 * MINUTE,
+            Kind::DiskFull | Kind::RouterStopped => 9 * MINUTE,
+            Kind::BadFile
+            | Kind::UnreadableSecret
+            | Kind::WebhookDeleted
+            | Kind::CardFull
+            | Kind::CardReadOnly => 2 * MINUTE,
             kind if kind.breaks_chain() => 10 * MINUTE,
             _ => 5 * MINUTE,
         }
@@ -65,6 +70,12 @@ impl Fault {
             Kind::Drained => &["drained"],
             Kind::Crashing => &["kubelite", "API server"],
             Kind::AtLimit => &["memory"],
+            Kind::BadFile => &["configuration"],
+            Kind::UnreadableSecret => &["a secret", "configuration"],
+            Kind::WebhookDeleted => return text.contains("phone"),
+            Kind::CardFull => &["disk is full", "disk of the alert router"],
+            Kind::CardReadOnly => &["disk is read-only", "disk of the alert router"],
+            Kind::RouterStopped => &["router is not responding", "router down"],
             _ => {
                 return ["alertmanager", "prometheus", "rules"]
                     .iter()
@@ -142,9 +153,19 @@ impl History {
             .filter(|(fault, _)| is_meant(fault))
             .all(|(fault, period)| {
                 let is_told = |target| self.told_at(fault, *period, target, lines).is_some();
-                [Target::Discord, Target::Mail].into_iter().all(is_told)
-                    || now > self.due(fault, *period).1
+                self.targets(*period).into_iter().all(is_told) || now > self.due(fault, *period).1
             })
+    }
+
+    /// The targets that must tell of a fault: the phone and the mailbox, or the mailbox twice.
+    fn targets(&self, period: Period) -> [Target; 2] {
+        let stops_discord = |(other, lasted): &(Fault, Period)| {
+            other.kind.stops_discord() && (lasted.from..=lasted.until).contains(&period.from)
+        };
+        if self.faults.iter().any(stops_discord) {
+            return [Target::Mail; 2];
+        }
+        [Target::Discord, Target::Mail]
     }
 
     /// Since when nothing was in the way of a fault, and when it had to be told. Each obstacle
@@ -155,7 +176,7 @@ impl History {
             .iter()
             .filter(|outage| [Host::Monitor, fault.host].contains(&outage.host));
         let hides = |other: &Fault| {
-            other.kind.breaks_chain() || (other.kind == Kind::Off && other.host == fault.host)
+            other.kind.stops_alerts() || (other.kind == Kind::Off && other.host == fault.host)
         };
         let others = self
             .faults
@@ -291,7 +312,8 @@ impl History {
     fn untold(&self, lines: &[Line]) -> (Vec<String>, Vec<String>) {
         let (mut untold, mut waits) = (Vec::new(), Vec::new());
         for (fault, period) in &self.faults {
-            let told = [Target::Discord, Target::Mail]
+            let told = self
+                .targets(*period)
                 .map(|target| self.told_at(fault, *period, target, lines));
             let (since, (_, due)) = (self.clock(period.from), self.due(fault, *period));
             match told {

@@ -48,6 +48,12 @@ impl Phone {
     pub(super) fn lines(&self) -> Vec<Line> {
         let mut lines = Vec::new();
         for message in self.discord.messages() {
+            // Alertmanager's own message has only an embed.
+            let title = message.versions[0].body["embeds"][0]["title"].as_str();
+            let line = |content: &str| match content {
+                "" => title.unwrap_or_default().to_owned(),
+                _ => first_line(content),
+            };
             lines.extend(
                 message
                     .versions
@@ -56,8 +62,8 @@ impl Phone {
                     .map(|(number, version)| Line {
                         at: self.started + version.at.as_secs(),
                         target: Target::Discord,
-                        text: first_line(version.content()),
-                        first: first_line(message.first_content()),
+                        text: line(version.content()),
+                        first: line(message.first_content()),
                         body: version.body["embeds"].to_string(),
                         rang: number == 0 && message.rang(),
                     }),
@@ -78,6 +84,8 @@ impl Phone {
             });
         }
         lines.retain(|line| !line.first.contains("test alert"));
+        // It does not ring, and repeats what is open.
+        lines.retain(|line| !line.first.contains("Weekly report"));
         // The recorded pool gets older, so that is true of it.
         lines.retain(|line| !line.first.contains("not scrubbed for"));
         // A container has the clock of the machine that runs the test.

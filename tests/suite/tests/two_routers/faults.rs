@@ -11,7 +11,7 @@ use gjallarhorn_router::ledger::rfc3339;
 use serde_json::json;
 
 use super::story::{Story, TOLD_WITHIN, Tally, report};
-use crate::reactions::{shown, silences};
+use crate::reactions::shown;
 
 const FAULTS: usize = 50;
 /// So many happen to one pair, one after the other.
@@ -220,21 +220,17 @@ fn a_reaction_acts_once_a_reboot_rings_nobody_and_a_return_reopens_nothing() -> 
     let mut story = Story::begin(true)?;
     let [muted, first, second] = [(); 3].map(|()| story.break_pool(false, None));
     story.pass(45);
-    let (message, alertmanager) = (
-        shown(&story.pair.phone, &Story::pool(muted))?,
-        Pair::url(1, Part::Alertmanager, ""),
-    );
+    let message = shown(&story.pair.phone, &Story::pool(muted))?;
     story.pair.phone.set_reactions(&message.id, &["🔕"]);
-    shown(&story.pair.phone, "Silenced in Alertmanager until")?;
+    shown(&story.pair.phone, "Muted with 🔕")?;
     story.pass(35);
-    assert_eq!(silences(&alertmanager)?, ["active"]);
     for (repaired, seconds, reports) in [(first, 120, 0), (second, 343, 1)] {
         story.note(format!("OFF for {seconds} s"));
         Fault::Kill(None).set(&mut story.pair, 0, true)?;
         story.pair.phone.set_reactions(&message.id, &[]);
         story.repair(repaired);
         story.pass(60);
-        assert_eq!(silences(&alertmanager)?, ["expired"]);
+        shown(&story.pair.phone, "a 🔕 no longer holds")?;
         story.pass(seconds - 60);
         Fault::Kill(None).set(&mut story.pair, 0, false)?;
         story.pass(150);

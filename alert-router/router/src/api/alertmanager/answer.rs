@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_engine::{Severity, Suppression, Timestamp};
+use gjallarhorn_engine::{Engine, Severity, Suppression, Timestamp};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -50,8 +50,8 @@ pub(crate) struct Status {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Silence {
-    id: String,
-    ends_at: jiff::Timestamp,
+    pub(super) id: String,
+    pub(super) ends_at: jiff::Timestamp,
 }
 
 impl Alert {
@@ -70,11 +70,18 @@ impl Alert {
         self.status.state == "active" && self.status.muted_by.as_ref().is_none_or(Vec::is_empty)
     }
 
-    /// Whether a person should hear of it. The Watchdog alert must arrive as a webhook, or nobody
-    /// would notice that webhooks do not.
+    pub(crate) fn is_silenced_by(&self, id: &str) -> bool {
+        self.status.silenced_by.iter().any(|one| one == id)
+    }
+
+    /// Whether a person should hear of it now.
     pub(crate) fn is_sent(&self) -> bool {
-        self.is_active()
-            && !self.is_watchdog()
+        self.is_active() && self.is_for_a_person()
+    }
+
+    /// The Watchdog alert must arrive as a webhook, or nobody would notice that webhooks do not.
+    pub(crate) fn is_for_a_person(&self) -> bool {
+        !self.is_watchdog()
             && self
                 .labels
                 .get("alertname")
@@ -110,13 +117,16 @@ impl Alert {
         }
     }
 
-    /// The same with its runbook, which shows whose alert it is.
-    pub(super) fn with_runbook(&self) -> gjallarhorn_engine::Alert {
+    /// The same with its texts, and with its runbook, which shows whose alert it is.
+    pub(crate) fn with_texts(&self) -> gjallarhorn_engine::Alert {
+        const MAX_TEXT: usize = 2000;
         let mut alert = self.firing();
-        let url = self.annotations["runbook_url"].as_str();
-        alert
-            .annotations
-            .extend(url.map(|url| ("runbook_url".to_owned(), url.to_owned())));
+        for name in ["summary", "description", "message", "runbook_url"] {
+            if let Some(text) = self.annotations[name].as_str() {
+                let text = text.chars().take(MAX_TEXT).collect();
+                alert.annotations.insert(name.to_owned(), text);
+            }
+        }
         alert
     }
 
@@ -147,6 +157,20 @@ pub struct Answer {
 impl Answer {
     pub(crate) fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.groups.iter().flat_map(|group| &group.alerts)
+    }
+
+    /// Gives each alert whose exporter has moved the fingerprint under which the engine knows it.
+    pub(crate) fn follow_moves(&mut self, engine: &Engine) {
+        let listed: Vec<_> = self
+            .alerts()
+            .map(|alert| (alert.firing(), !alert.is_sent()))
+            .collect();
+        let first = engine.first_fingerprints(&listed);
+        for alert in self.groups.iter_mut().flat_map(|group| &mut group.alerts) {
+            if let Some(fingerprint) = first.get(&alert.fingerprint) {
+                alert.fingerprint.clone_from(fingerprint);
+            }
+        }
     }
 
     /// Whether it does not say which alerts a time interval mutes.

@@ -20,7 +20,10 @@ use crate::config::{Access, Config, PartnerRole};
 use crate::secrets::Credentials;
 pub(crate) use answer::Alert;
 pub use answer::{Answer, Group, Silence};
+pub(crate) use silences::Standing;
 
+/// A part of the name that `setup` and the chart give the receiver.
+pub(crate) const USUAL_RECEIVER: &str = "gjallarhorn";
 /// The largest answer.
 const LIMIT_BYTES: usize = 16 << 20;
 /// How long a person waits for the second Alertmanager of a pair, once the first has answered.
@@ -142,6 +145,21 @@ impl Alertmanagers {
         ))
     }
 
+    /// The alerts of those that answer, with all silences, and those of ours that hold.
+    ///
+    /// # Errors
+    /// None answers.
+    pub(crate) async fn with_silences(&self) -> Result<(Answer, Vec<Standing>)> {
+        let (answering, mut answer) = self.answering().await?;
+        let mut all = answering.silences().await?;
+        // Each Alertmanager of a cluster has all of them.
+        all.sort_by(|one, other| one.id.cmp(&other.id));
+        all.dedup_by(|one, other| one.id == other.id);
+        answer.silences = all.iter().map(silences::Listed::silence).collect();
+        let standing = all.iter().filter_map(silences::Listed::standing).collect();
+        Ok((answer, standing))
+    }
+
     /// Asks all for a list at once. Returns those that answer soon after the first one, in their
     /// order, and the items of their lists.
     async fn list<T: DeserializeOwned + Send + 'static>(
@@ -200,7 +218,7 @@ impl Alertmanagers {
                     alerts
                         .iter()
                         .filter(|one| one.is_watchdog())
-                        .map(Alert::with_runbook),
+                        .map(Alert::with_texts),
                 );
             }
         }

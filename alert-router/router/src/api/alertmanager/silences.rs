@@ -4,6 +4,8 @@
 use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
 
+use super::Silence;
+
 /// The author of our silences.
 pub(super) const AUTHOR: &str = "gjallarhorn-router";
 /// The comment of a silence for all labels of an alert.
@@ -41,7 +43,66 @@ struct Status {
     state: String,
 }
 
+/// One of our silences that holds.
+#[derive(Debug)]
+pub(crate) struct Standing {
+    pub(crate) id: String,
+    pub(crate) until: Timestamp,
+    labels: Labels,
+}
+
+impl Standing {
+    pub(crate) fn alertname(&self) -> &str {
+        self.labels.get("alertname").map_or("", String::as_str)
+    }
+
+    /// `odin: ZfsPoolSuspended tank`. The texts of its alert may be gone.
+    pub(crate) fn subject(&self) -> String {
+        const UNTELLING: [&str; 7] = [
+            "alertname",
+            "instance",
+            "job",
+            "monitor",
+            "prometheus",
+            "rules",
+            "severity",
+        ];
+        let mut words = Vec::from_iter(self.labels.get("instance").map(|host| format!("{host}:")));
+        words.push(self.alertname().to_owned());
+        let others = self.labels.iter();
+        let telling = others.filter(|(name, _)| !UNTELLING.contains(&name.as_str()));
+        words.extend(telling.take(3).map(|(_, value)| value.clone()));
+        let subject = words.join(" ");
+        subject
+            .chars()
+            .filter(|one| !one.is_control())
+            .take(70)
+            .collect()
+    }
+}
+
 impl Listed {
+    pub(super) fn silence(&self) -> Silence {
+        Silence {
+            id: self.id.clone(),
+            ends_at: self.ends_at,
+        }
+    }
+
+    pub(super) fn standing(&self) -> Option<Standing> {
+        if !self.holds() {
+            return None;
+        }
+        let exact = self.matchers.iter().filter(|one| !one.is_regex);
+        Some(Standing {
+            id: self.id.clone(),
+            until: self.end(),
+            labels: exact
+                .map(|one| (one.name.clone(), one.value.clone()))
+                .collect(),
+        })
+    }
+
     /// Whether it holds, and was made here for one of these alerts. Its id is then safe in a path.
     pub(super) fn is_own(&self, alerts: &[Identity]) -> bool {
         let is_id = self

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use gjallarhorn_engine::{Event, GroupId, Suppression};
+use gjallarhorn_engine::{Engine, Event, GroupId, ReactionChange, Suppression};
 
 use super::find::Found;
 use crate::api::alertmanager::Alertmanagers;
@@ -38,12 +38,28 @@ pub(super) async fn press(
     }: Pressed<'_>,
 ) -> Result<()> {
     ensure!(
-        !found.is_own() || ["ack", "unack"].contains(&button),
+        !found.is_own() || ["ack", "unack", "unsilence"].contains(&button),
         "The router's own alerts cannot be silenced"
     );
     let event = match button {
         "unack" if found.firing.is_some() => Event::Unacknowledged { group },
         "unsilence" => {
+            if found
+                .live
+                .as_ref()
+                .is_some_and(|live| live.muted_until.is_some())
+            {
+                let unmuted = Engine::reacted(ReactionChange::Unmuted(group.clone()));
+                controls.events.submit(unmuted, Vec::new()).await?;
+                // A reaction needs no Alertmanager.
+                if alertmanagers.is_none() || found.is_own() {
+                    return Ok(());
+                }
+            }
+            ensure!(
+                !found.alerts.is_empty(),
+                "The alerts of this episode are no longer known. End the silence in Alertmanager"
+            );
             silences::end(alertmanagers, &found.labels()).await?;
             if found.live.is_none() {
                 return Ok(());

@@ -1,6 +1,8 @@
 //! Finds the episode that a path names: in the engine while it is the latest of its group,
 //! otherwise in the ledger.
 
+use std::path::Path;
+
 use gjallarhorn_engine::{
     AlertDetails, DeliveryId, Engine, Event, FiringGroup, GroupDetails, GroupId, Labels, Limits,
     Policy, Timestamp, parse,
@@ -42,7 +44,7 @@ pub(super) struct Found {
     pub(super) live: Option<GroupDetails>,
     /// As the ledger has it.
     pub(super) recorded: Option<Recorded>,
-    /// Its alerts: those of `live`, or of the webhook that began it.
+    /// Its alerts: those of `live`, or of the webhooks that brought them.
     pub(super) alerts: Vec<AlertDetails>,
     /// Its group, while it fires.
     pub(super) firing: Option<FiringGroup>,
@@ -64,10 +66,14 @@ impl Found {
             episode,
             seq,
         } = address.clone();
-        let recorded = ledger
-            .if_quick(move |directory| episodes::one(directory, &group.0, episode, seq))
-            .await
-            .flatten();
+        let read = move |directory: &Path| {
+            let Some(recorded) = episodes::one(directory, &group.0, episode, seq)? else {
+                return Ok(None);
+            };
+            let webhooks = episodes::later_webhooks(directory, &recorded)?;
+            Ok(Some((recorded, webhooks)))
+        };
+        let (recorded, later_webhooks) = ledger.if_quick(read).await.flatten().unzip();
         let is_latest =
             seq.is_none() || recorded.as_ref().is_some_and(|recorded| recorded.is_latest);
         let (mut live, groups) = {
@@ -80,12 +86,16 @@ impl Found {
             )
         };
         let alerts = match (&mut live, &recorded) {
-            (Some(live), _) => std::mem::take(&mut live.alerts),
-            (None, Some(recorded)) => recorded
-                .webhook
-                .as_deref()
-                .and_then(alerts_of)
-                .unwrap_or_default(),
+            // The engine forgets the alerts of an episode once every target has its end.
+            (Some(live), _) if !live.alerts.is_empty() => std::mem::take(&mut live.alerts),
+            (_, Some(recorded)) => {
+                let webhooks = recorded
+                    .webhook
+                    .iter()
+                    .chain(later_webhooks.iter().flatten());
+                alerts_of(webhooks)
+            }
+            (Some(_), None) => Vec::new(),
             (None, None) => return None,
         };
         let firing = groups
@@ -154,8 +164,24 @@ impl Found {
     }
 }
 
-/// The alerts of a stored webhook, as a new engine describes them.
-fn alerts_of(body: &[u8]) -> Option<Vec<AlertDetails>> {
+/// The alerts of stored webhooks, each once.
+fn alerts_of<'a>(bodies: impl Iterator<Item = &'a Vec<u8>>) -> Vec<AlertDetails> {
+    let mut alerts: Vec<AlertDetails> = Vec::new();
+    for mut alert in bodies.filter_map(|body| described(body)).flatten() {
+        // They are those of an episode that has ended.
+        alert.is_firing = false;
+        if alerts
+            .iter()
+            .all(|known| known.subject.labels != alert.subject.labels)
+        {
+            alerts.push(alert);
+        }
+    }
+    alerts
+}
+
+/// The alerts of one, as a new engine describes them.
+fn described(body: &[u8]) -> Option<Vec<AlertDetails>> {
     let webhook = Box::new(parse(body, &Limits::default()).ok()?);
     let at = webhook.alerts.iter().map(|alert| alert.starts_at).max()?;
     let mut engine = Engine::new(Policy::default());

@@ -116,7 +116,15 @@ impl Page<'_> {
             Some(Suppression::Silenced(until)) => Some(until),
             _ => None,
         };
-        self.own_silence.or(known).filter(|until| *until > self.now)
+        let muted = self.found.live.as_ref().and_then(|live| live.muted_until);
+        let until = self.own_silence.or(known).max(muted);
+        until.filter(|until| *until > self.now)
+    }
+
+    /// Whether a 🔕 mutes some of its alerts.
+    fn is_muted(&self) -> bool {
+        let live = self.found.live.as_ref();
+        live.is_some_and(|live| live.muted_until > Some(self.now))
     }
 
     /// What holds its messages back, besides a silence.
@@ -158,7 +166,7 @@ impl Page<'_> {
         );
         if let Some(recorded) = &self.found.recorded {
             let episode = &recorded.listed.episode;
-            if self.found.live.is_none() {
+            if entries.is_empty() {
                 entries.push((episode.at_ms, episode.text.clone()));
                 entries.extend(
                     recorded

@@ -59,6 +59,14 @@ pub fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Route {
     })
 }
 
+/// The path of the episodes with this text.
+pub(super) fn path_of(words: &str) -> String {
+    let query = Serializer::new(String::new())
+        .append_pair("q", words)
+        .finish();
+    format!("{PATH}?{query}")
+}
+
 async fn hours(controls: &Controls, kept: &Kept, now: Timestamp) -> Result<Hours, String> {
     let prometheus = controls.prometheus.as_ref().as_ref().ok_or(NO_PROMETHEUS)?;
     let mut kept = kept.lock().await;

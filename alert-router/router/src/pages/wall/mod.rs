@@ -23,6 +23,7 @@ use base64::engine::general_purpose::STANDARD;
 use gjallarhorn_service::http::{Answer, HeaderValue, Route, header};
 use sha2::{Digest, Sha256};
 
+use super::muted::Mutes;
 use super::status;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
@@ -32,7 +33,7 @@ use view::View;
 
 const STYLE: &str = include_str!("wall.css");
 const SCRIPT: &str = include_str!("wall.js");
-/// The symbols of the states and of maintenance. They need no font.
+/// The symbols of the states, of maintenance and of a mute. They need no font.
 const SYMBOLS: &str = include_str!("symbols.svg");
 
 /// The browser runs this script and no other, and connects only to the router.
@@ -46,22 +47,45 @@ static POLICY: LazyLock<String> = LazyLock::new(|| {
     )
 });
 
-/// `/wall` is the page, `/wall?part=1` the part of it that changes.
+/// The route, without the alerts that only Alertmanager has.
 #[must_use]
 pub fn route(
     shared: &Arc<Shared>,
     secrets: &Arc<Secrets>,
     prometheus: &Arc<Option<Prometheus>>,
 ) -> Route {
-    let (shared, secrets, prometheus) = (shared.clone(), secrets.clone(), prometheus.clone());
+    route_with(
+        shared,
+        secrets,
+        prometheus,
+        &Mutes::new(shared.clone(), None),
+    )
+}
+
+/// `/wall` is the page, `/wall?part=1` the part of it that changes.
+pub(crate) fn route_with(
+    shared: &Arc<Shared>,
+    secrets: &Arc<Secrets>,
+    prometheus: &Arc<Option<Prometheus>>,
+    mutes: &Arc<Mutes>,
+) -> Route {
+    let parts = (
+        shared.clone(),
+        secrets.clone(),
+        prometheus.clone(),
+        mutes.clone(),
+    );
     Route::get("/wall", move |request| {
-        let (shared, secrets, prometheus) = (shared.clone(), secrets.clone(), prometheus.clone());
+        let (shared, secrets, prometheus, mutes) = parts.clone();
         async move {
-            let (numbers, details) = match &*prometheus {
-                Some(prometheus) => prometheus.everything().await,
-                None => (Numbers::default(), Details::default()),
+            let numbers = async {
+                match &*prometheus {
+                    Some(prometheus) => prometheus.everything().await,
+                    None => (Numbers::default(), Details::default()),
+                }
             };
-            let part = secrets.scrub(&view::render_with(look(&shared, numbers), details));
+            let ((numbers, details), muted) = tokio::join!(numbers, mutes.list());
+            let part = secrets.scrub(&view::render_with(look(&shared, numbers), details, &muted));
             answer(if request.head.query("part").is_some() {
                 part
             } else {

@@ -154,7 +154,12 @@ fn with_counts(name: &str, counts: &[(&str, &str)], alerts: &[Value]) -> Option<
         .find(|tile| tile.name == name)?;
     Some((
         tile.state,
-        render_with(view(Vec::new(), vec![tile]), details(&responses)).replace('\u{a0}', " "),
+        render_with(
+            view(Vec::new(), vec![tile]),
+            details(&responses),
+            &Default::default(),
+        )
+        .replace('\u{a0}', " "),
     ))
 }
 

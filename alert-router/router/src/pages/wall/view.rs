@@ -6,12 +6,15 @@ use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
 use super::reasons::{self, Reason};
 use super::tiles::{Details, Fact, Kind, State, Tile};
+use crate::pages::muted::Listing;
 use crate::pages::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::pages::{close, runbooks};
 use crate::time::{span, time_of_day};
 
 /// The most alerts and tiles on the page.
 const SHOWN: usize = 50;
+/// The most lines about what is muted. The status page has all.
+const MUTED: usize = 3;
 /// The most cards that list their consequences, so that the page stays small in a storm.
 const DETAILED: usize = 10;
 /// The longest name before a colon that is printed in bold, and the longest name of a tile.
@@ -40,6 +43,8 @@ struct Part {
     view: View,
     details: Details,
     problems: Vec<Problem>,
+    /// What is muted and has no card.
+    muted: Vec<String>,
     /// Why each tile has its colour.
     reasons: Vec<Vec<Reason>>,
     state: State,
@@ -49,10 +54,11 @@ struct Part {
 /// Renders the page: the newest critical alert comes first.
 #[must_use]
 pub fn render(view: View) -> String {
-    render_with(view, Details::default())
+    render_with(view, Details::default(), &Listing::default())
 }
 
-pub(super) fn render_with(mut view: View, details: Details) -> String {
+pub(super) fn render_with(mut view: View, details: Details, muted: &Listing) -> String {
+    view.delivery.extend(muted.problem.clone());
     let groups = std::mem::take(&mut view.alerts);
     let has_problems = groups.iter().any(|group| group.severity > Severity::Info);
     // The router's own line says more about such an alert.
@@ -65,11 +71,14 @@ pub(super) fn render_with(mut view: View, details: Details) -> String {
         .map(|tile| reasons::of(tile, &groups))
         .collect();
     let problems = problems(groups);
-    let (state, title) = title(&view, &problems);
+    let unsent = muted.entries.iter().filter_map(|entry| entry.unsent);
+    let (state, title) = title(&view, &problems, &Vec::from_iter(unsent));
+    let without_card = muted.entries.iter().filter(|entry| !entry.is_open);
     Part {
         view,
         details,
         problems,
+        muted: without_card.map(|entry| entry.line.clone()).collect(),
         reasons,
         state,
         title,
@@ -98,7 +107,7 @@ fn state(alert: &FiringGroup) -> State {
 }
 
 /// The title says the worst thing. The page is green only if everything is known.
-fn title(view: &View, problems: &[Problem]) -> (State, String) {
+fn title(view: &View, problems: &[Problem], unsent: &[Severity]) -> (State, String) {
     let count = |state: State| {
         problems
             .iter()
@@ -133,6 +142,10 @@ fn title(view: &View, problems: &[Problem]) -> (State, String) {
             first.state,
             format!("Look at {} and {} more", short(&first.name), others.len()),
         ),
+        [] if unsent.contains(&Severity::Critical) => {
+            (State::Critical, "A muted alert fires".into())
+        }
+        [] if !unsent.is_empty() => (State::Warning, "A muted alert fires".into()),
         [] if !view.delivery.is_empty() => (State::Unknown, "Alerts may be missing".into()),
         [] if view.numbers.is_some()
             || view.tiles.iter().any(|tile| tile.state == State::Unknown) =>

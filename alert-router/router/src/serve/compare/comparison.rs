@@ -18,7 +18,7 @@ use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppre
 use serde_json::Value;
 use tokio::time::Instant;
 
-use crate::api::alertmanager::{Alert, Answer, Group};
+use crate::api::alertmanager::{Alert, Answer, Group, USUAL_RECEIVER};
 
 /// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook
 /// about it is on its way any more.
@@ -28,8 +28,6 @@ const GONE_AFTER_RESTART: Duration = Duration::from_secs(15 * 60);
 /// An alert must be unknown for this long. Alertmanager waits for up to five minutes
 /// (`group_interval`) before it sends one.
 const UNSENT_AFTER: Duration = Duration::from_secs(6 * 60);
-/// A part of the name that `setup` and the chart give the receiver.
-const USUAL_RECEIVER: &str = "gjallarhorn";
 /// The receiver of `send-test`.
 const TEST_RECEIVER: &str = "test";
 
@@ -44,6 +42,8 @@ pub(super) struct Sender {
     /// The fingerprints of alerts that Alertmanager has, and that have ended here or that a route
     /// drops.
     pub(super) ended: BTreeSet<String>,
+    /// The fingerprints of alerts that Alertmanager has, and whose last end it has not sent.
+    pub(super) returned: BTreeSet<String>,
     /// Its Watchdog alert does not arrive as a webhook every few minutes.
     pub(super) lacks_watchdog: bool,
 }
@@ -154,6 +154,14 @@ impl Comparison {
                 .or_default()
                 .never_sent(now, &own, &known);
             wanted.extend(with_other_annotations(sender, &listed));
+            // No webhook will bring these, so there is nothing to wait for.
+            let is_sent = |one: &&String| {
+                listed
+                    .get(one.as_str())
+                    .is_some_and(|alert| alert.is_sent())
+            };
+            let returned = sender.returned.iter().filter(is_sent);
+            wanted.extend(returned.filter(|one| !known.contains(one)).cloned());
             for group in own {
                 if group
                     .alerts

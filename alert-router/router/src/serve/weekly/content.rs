@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use gjallarhorn_engine::{Labels, Report, Severity, Timestamp};
 
@@ -9,17 +10,22 @@ use super::numbers::{NO_DATA, Numbers};
 use crate::ledger::episodes;
 use crate::ledger::reader::LedgerReader;
 use crate::pages::Controls;
+use crate::pages::ago;
+use crate::pages::muted::Mutes;
 use crate::pages::overview::{Overview, overview};
-use crate::pages::problems::{Problem, facts_about, problems, without_advice};
+use crate::pages::problems::{Problem, facts_about, page_path, problems, without_advice};
 use crate::shared::Shared;
 use crate::time::{day_and_time, formatted};
 
 const WEEK_MS: i64 = 7 * 24 * 3600 * 1000;
+/// A week with shorter gaps, such as those of reboots, can still be green.
+const LONG_GAP: Duration = Duration::from_secs(3600);
 
 /// The report about the last seven days.
-pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report {
+pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &Mutes) -> Report {
     let (shared, now) = (&controls.shared, controls.shared.clock.now());
-    let mut gaps = gaps(overview(controls).await);
+    let muted = mutes.list().await;
+    let mut gaps = gaps(overview(controls, &muted).await);
     let numbers = match controls.prometheus.as_ref() {
         Some(prometheus) => Numbers::ask(prometheus.api()).await,
         None => Ok(Numbers::default()),
@@ -38,10 +44,22 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
         .if_quick(move |directory| episodes::rang(directory, now.0 - WEEK_MS))
         .await;
     let open = problems(shared.engine().firing_groups());
-    let unsent = unsent(shared, &numbers.firing);
+    // Without Alertmanager, only Prometheus knows of an alert that was silenced before it fired.
+    let mut in_prometheus = Vec::new();
+    if !mutes.asks_alertmanager() {
+        in_prometheus = unsent(shared, &numbers.firing);
+    }
+    let mut unsent: Vec<Severity> = muted.entries.iter().filter_map(|one| one.unsent).collect();
+    unsent.extend(in_prometheus.iter().map(|_| Severity::Warning));
+    let unwatched = shared.engine().unwatched(Timestamp(now.0 - WEEK_MS), now);
 
-    let worst = worst_seen(&open, &unsent);
+    let seen = open.iter().filter(|problem| !problem.is_unknown());
+    let worst = seen
+        .map(|problem| problem.cause.severity)
+        .chain(unsent.iter().copied())
+        .max();
     let sees_all = gaps.is_empty()
+        && unwatched < LONG_GAP
         && numbers.is_complete()
         && rang.is_some()
         && !open.iter().any(Problem::is_unknown);
@@ -49,10 +67,20 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
         open.len() + unsent.len(),
         rang.as_ref().map(Vec::len),
         sees_all,
+        unwatched,
     );
     let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
     let mut report = Report::new(&line, worst, sees_all, &format!("{from} to {to}"));
 
+    if !unwatched.is_zero() {
+        gaps.insert(
+            0,
+            format!(
+                "Not watched for {}: no Watchdog alert arrived.",
+                ago(unwatched)
+            ),
+        );
+    }
     let mut loud = Vec::new();
     for problem in &open {
         let text = format!(
@@ -60,13 +88,15 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
             without_advice(problem.cause.clone()).line,
             facts_about(&problem.cause, &now)
         );
-        if is_muted_or_unknown(problem, now) {
+        let path = Some(page_path(&problem.cause));
+        if problem.is_unknown() {
             gaps.push(text);
-        } else {
+        } else if muted.entries.iter().all(|entry| entry.path != path) {
             loud.push(text);
         }
     }
-    gaps.extend(unsent);
+    gaps.extend(muted.entries.into_iter().map(|entry| entry.line));
+    gaps.extend(in_prometheus);
     for (host, until) in shared.engine().maintenance(now) {
         gaps.push(format!(
             "{host}: maintenance until {}",
@@ -96,23 +126,8 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
     report
 }
 
-/// The highest severity among the problems that have data. An alert that fires and never came here
-/// counts as a warning.
-fn worst_seen(open: &[Problem], unsent: &[String]) -> Option<Severity> {
-    let worst = open
-        .iter()
-        .filter(|problem| !problem.is_unknown())
-        .map(|problem| problem.cause.severity)
-        .max();
-    if unsent.is_empty() {
-        worst
-    } else {
-        worst.max(Some(Severity::Warning))
-    }
-}
-
 /// `Weekly report: 2 open, 5 rang, some data is missing`.
-fn line(open: usize, rang: Option<usize>, sees_all: bool) -> String {
+fn line(open: usize, rang: Option<usize>, sees_all: bool, unwatched: Duration) -> String {
     let count = |count: usize| {
         if count == 0 {
             "nothing".to_owned()
@@ -123,7 +138,13 @@ fn line(open: usize, rang: Option<usize>, sees_all: bool) -> String {
     let rang = rang
         .map(|rang| format!(", {} rang", count(rang)))
         .unwrap_or_default();
-    let missing = if sees_all { "" } else { "data is missing, " };
+    let missing = if unwatched >= LONG_GAP {
+        format!("not watched for {}, ", ago(unwatched))
+    } else if sees_all {
+        String::new()
+    } else {
+        "data is missing, ".to_owned()
+    };
     format!("Weekly report: {missing}{} open{rang}", count(open))
 }
 
@@ -143,14 +164,6 @@ fn gaps(overview: Overview) -> Vec<String> {
     // A host may have several exporters.
     gaps.dedup();
     gaps
-}
-
-fn is_muted_or_unknown(problem: &Problem, now: Timestamp) -> bool {
-    let group = &problem.cause;
-    problem.is_unknown()
-        || group.acknowledged
-        || group.suppression.is_some()
-        || group.maintenance_until > Some(now)
 }
 
 /// The rules that fire in Prometheus and not here. The router never gets an alert that was silenced
@@ -174,14 +187,14 @@ fn unsent(shared: &Shared, firing: &[Labels]) -> Vec<String> {
         .collect()
 }
 
-/// One line for equal episodes: the critical ones first, then the most frequent.
+/// One line for equal episodes: the most frequent first, then the critical ones.
 fn counted(episodes: Vec<(Severity, String)>) -> Vec<String> {
     let mut counts = BTreeMap::new();
     for episode in episodes {
         *counts.entry(episode).or_insert(0) += 1;
     }
     let mut counts: Vec<_> = counts.into_iter().collect();
-    counts.sort_by_key(|((severity, _), count)| Reverse((*severity, *count)));
+    counts.sort_by_key(|((severity, _), count)| Reverse((*count, *severity)));
     counts
         .into_iter()
         .map(|((_, text), count)| {

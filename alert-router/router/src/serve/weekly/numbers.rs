@@ -142,16 +142,17 @@ async fn backups(api: &Api) -> Result<Vec<String>, String> {
     Ok(lines(&known, |backup| {
         let age = *made.get(backup)?;
         let read = match read.get(backup) {
-            Some(age) if *age < NEVER => format!("read back {}", when(*age)),
-            Some(_) => "never read back".to_owned(),
-            None => format!("{NO_DATA} on reading back"),
+            Some(age) if *age < NEVER => format!(", read back {}", when(*age)),
+            Some(_) => ", never read back".to_owned(),
+            // Not every kind of backup can be read back.
+            None => String::new(),
         };
         Some(if age >= NEVER {
             (f64::MAX, "no good backup".to_owned())
         } else if overdue.contains_key(backup) {
-            (f64::MAX, format!("OVERDUE, made {}, {read}", when(age)))
+            (f64::MAX, format!("OVERDUE, made {}{read}", when(age)))
         } else {
-            (age, format!("made {}, {read}", when(age)))
+            (age, format!("made {}{read}", when(age)))
         })
     }))
 }

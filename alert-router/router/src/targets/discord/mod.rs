@@ -109,6 +109,10 @@ impl Section for BTreeMap<String, Discord> {
             .collect()
     }
 
+    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
+        Vec::from_iter(self.get(name).map(|discord| &discord.webhook_url_file))
+    }
+
     fn certificate_files(&self) -> Vec<&Path> {
         self.values()
             .filter_map(|discord| discord.extra_root_file.as_deref())

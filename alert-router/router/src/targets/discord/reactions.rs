@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::Method;
-use gjallarhorn_engine::{DiscordMessage, Reaction};
+use gjallarhorn_engine::{DiscordMessage, Outcome, Reaction};
 use serde_json::{Map, Value};
 use serenity::model::channel::Message;
 
@@ -15,7 +15,7 @@ use super::rate_limiter::Route;
 use super::transport::Webhook;
 use super::{Discord, request, response};
 use crate::secrets::Credentials;
-use crate::targets::delivered;
+use crate::targets::{Gone, delivered};
 
 /// Discord's error code for a message that was deleted.
 const UNKNOWN_MESSAGE: u32 = 10_008;
@@ -79,8 +79,23 @@ impl Webhook {
                 ReadMessage::parse(&body).context("read Discord's response")?,
             )),
             (_, Some(UNKNOWN_MESSAGE)) => Ok(None),
-            _ => bail!(response::remedy(&response, &self.url_file)),
+            _ => {
+                let reason = self
+                    .secrets
+                    .scrub(&response::remedy(&response, &self.url_file));
+                if let Outcome::Gone { .. } = response::outcome(&Ok(response), true) {
+                    bail!(Gone(reason));
+                }
+                bail!(reason)
+            }
         }
+    }
+
+    /// Whether Discord knows the webhook.
+    pub(crate) async fn exists(&self) -> bool {
+        let Ok(url) = self.url() else { return false };
+        let answer = request::exchange(&self.client, Method::GET, &url.lookup(), None).await;
+        answer.is_ok_and(|(response, _)| response.status == 200)
     }
 
     /// Replaces the last line of a short message, if it differs and the rate limits leave room.

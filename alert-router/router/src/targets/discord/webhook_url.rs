@@ -105,6 +105,11 @@ impl WebhookUrl {
         self.base.clone()
     }
 
+    /// The URL to post a message in Slack's format to.
+    pub(crate) fn for_slack_format(&self) -> Secret {
+        self.with("/slack", &[])
+    }
+
     fn with(&self, path: &str, flags: &[(&str, bool)]) -> Secret {
         let flags = flags
             .iter()

@@ -82,6 +82,13 @@ impl Section for BTreeMap<String, Ntfy> {
             .collect()
     }
 
+    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
+        self.get(name)
+            .into_iter()
+            .flat_map(|ntfy| [&ntfy.topic_url_file].into_iter().chain(&ntfy.token_file))
+            .collect()
+    }
+
     fn certificate_files(&self) -> Vec<&Path> {
         self.values()
             .filter_map(|ntfy| ntfy.extra_root_file.as_deref())

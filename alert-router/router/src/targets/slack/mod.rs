@@ -50,6 +50,13 @@ impl Section for BTreeMap<String, Slack> {
             .collect()
     }
 
+    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
+        self.get(name)
+            .into_iter()
+            .flat_map(|slack| slack.bot_token_file.iter().chain(&slack.webhook_url_file))
+            .collect()
+    }
+
     fn errors(&self) -> Vec<String> {
         self.iter()
             .filter_map(|(name, slack)| Some(format!("slack.{name}: {}", slack.error()?)))

@@ -47,6 +47,10 @@ impl Section for BTreeMap<String, Telegram> {
             .collect()
     }
 
+    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
+        Vec::from_iter(self.get(name).map(|telegram| &telegram.bot_token_file))
+    }
+
     fn errors(&self) -> Vec<String> {
         self.iter()
             .filter_map(|(name, telegram)| Some(format!("telegram.{name}: {}", telegram.error()?)))

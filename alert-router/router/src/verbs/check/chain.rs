@@ -18,7 +18,7 @@ use crate::config::Config;
 use crate::names::DEFAULT_SENDER;
 use crate::secrets::Credentials;
 use crate::verbs::cli::{CheckOptions, Options};
-use crate::verbs::{local, print, serve, setup};
+use crate::verbs::{local, print};
 
 /// Between two questions while waiting.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -99,7 +99,7 @@ impl Chain<'_> {
         tally.say(
             "prometheus",
             match prometheus {
-                Some(Ok(answers)) => judge_prometheus(&answers, &lacking, self.is_set_up()).await,
+                Some(Ok(answers)) => judge_prometheus(&answers, &lacking).await,
                 Some(Err(error)) => vec![error.into()],
                 None => vec![Finding::not_checked(
                     "its URL is unknown. Set `prometheus`, or use --prometheus",
@@ -123,15 +123,9 @@ impl Chain<'_> {
     /// What is wrong in the Prometheus at this URL.
     pub(super) async fn prometheus(self, url: &str) -> Vec<Finding> {
         match self.ask_prometheus(url).await {
-            Ok(answers) => judge_prometheus(&answers, &[], self.is_set_up()).await,
+            Ok(answers) => judge_prometheus(&answers, &[]).await,
             Err(error) => vec![error.into()],
         }
-    }
-
-    /// Whether `setup HOST...` has made this installation.
-    fn is_set_up(self) -> bool {
-        let file = serve::source(self.options).file();
-        file.is_some_and(|file| setup::is_set_up(&file))
     }
 
     async fn ask_prometheus(self, url: &str) -> Result<prometheus::Prometheus> {
@@ -215,11 +209,7 @@ impl Chain<'_> {
 }
 
 /// `lacking` are the URLs of the Alertmanagers that do not have our Watchdog.
-async fn judge_prometheus(
-    answers: &prometheus::Prometheus,
-    lacking: &[&str],
-    is_set_up: bool,
-) -> Vec<Finding> {
+async fn judge_prometheus(answers: &prometheus::Prometheus, lacking: &[&str]) -> Vec<Finding> {
     if answers.has_reloaded == Some(false) {
         let what = "its last reload failed, so it still uses an older configuration. A key such as `rule_files` or `scrape_configs` \
                     may be in the file only once. Correct what this reports, and reload it:";
@@ -229,7 +219,7 @@ async fn judge_prometheus(
         )];
     }
     let mut findings = scrapes::judge(answers);
-    findings.extend(unscraped::look(answers, is_set_up).await);
+    findings.extend(unscraped::look(answers).await);
     findings.extend(rules::judge(&answers.groups));
     findings.extend(prometheus::sending(answers, lacking));
     if answers.has_reloaded.is_none() {

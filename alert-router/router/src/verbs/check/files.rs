@@ -11,6 +11,7 @@ use nix::unistd::{AccessFlags, eaccess, geteuid};
 use super::finding::{Finding, Tally};
 use super::service_user::ServiceUser;
 use crate::config::Config;
+use crate::serve::own_disk::{self, Condition};
 use crate::serve::reload::DEFAULT_FILE;
 
 /// Looks at the state directory and at all files, which this process has read already. `file` has
@@ -135,6 +136,11 @@ fn state(config: &Config, user: Option<&ServiceUser>) -> Result<String> {
             "{} is not a directory; name another one with `state_dir` or --state-dir",
             there.display()
         );
+    }
+    match own_disk::condition(there) {
+        Some(Condition::Full) => bail!("the disk of {} is full", there.display()),
+        Some(Condition::ReadOnly) => bail!("the disk of {} is read-only", there.display()),
+        None => {}
     }
     // systemd makes the default folder for the service.
     let is_provided = user.is_some() && there != folder && *folder == Config::default().state_dir;

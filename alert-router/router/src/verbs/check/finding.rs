@@ -6,6 +6,7 @@ use crate::verbs::print;
 
 /// The longest text of a server that is repeated.
 const LONGEST: usize = 200;
+pub(super) const SETUP: &str = "sudo gjallarhorn-router setup";
 
 /// What a finding means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +29,8 @@ pub(super) struct Finding {
     pub(super) what: String,
     /// What to write, and where.
     pub(super) change: String,
+    /// `what` and `change` for an installation that `setup` has made.
+    pub(super) with_setup: Option<(String, String)>,
 }
 
 impl Finding {
@@ -37,7 +40,32 @@ impl Finding {
             kind: Kind::Mistake,
             what: what.into(),
             change: change.into(),
+            with_setup: None,
         }
+    }
+
+    /// A mistake that `setup` with these arguments corrects, where it has made the installation.
+    /// Elsewhere a person follows the advice and writes the lines.
+    pub(super) fn of_setup(
+        what: &str,
+        arguments: &str,
+        advice: &str,
+        lines: impl Into<String>,
+    ) -> Finding {
+        let command = format!("{SETUP} {arguments}").trim_end().to_owned();
+        Finding {
+            with_setup: Some((format!("{what}. Run:"), command)),
+            ..Finding::new(format!("{what}. {advice}"), lines)
+        }
+    }
+
+    /// The same with the advice for an installation that `setup` has made.
+    pub(super) fn for_setup(mut self) -> Finding {
+        if let Some((what, change)) = self.with_setup.take() {
+            self.what = what;
+            self.change = change;
+        }
+        self
     }
 
     pub(super) fn good(what: impl Into<String>) -> Finding {
@@ -107,11 +135,16 @@ pub(super) fn are_clean(findings: &[Finding]) -> bool {
 pub(super) struct Tally {
     pub(super) failed: usize,
     pub(super) not_checked: usize,
+    /// Whether `setup HOST...` has made this installation.
+    pub(super) is_set_up: bool,
 }
 
 impl Tally {
     pub(super) fn say(&mut self, topic: &str, findings: impl IntoIterator<Item = Finding>) {
-        for finding in findings {
+        for mut finding in findings {
+            if self.is_set_up {
+                finding = finding.for_setup();
+            }
             self.failed += usize::from(finding.kind == Kind::Mistake);
             self.not_checked += usize::from(finding.kind == Kind::NotChecked);
             print(&finding.text(topic));

@@ -97,13 +97,13 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
         .filter_map(|sender| Some((&sender.name, sender.refused?)));
     let finding = |(name, refused): (&String, Refused)| {
         let what = format!(
-            "the router refuses the token of the sender `{}` at {}: {} webhooks, the last {} ago. If that is Alertmanager, {change}",
+            "the router refuses the token of the sender `{}` at {}: {} webhooks, the last {} ago",
             shown(name),
             refused.peer,
             refused.count,
             rounded(refused.age_seconds)
         );
-        Finding::new(what, "")
+        Finding::of_setup(&what, "", &format!("If that is Alertmanager, {change}"), "")
     };
     refused
         .filter(|(_, refused)| refused.age_seconds <= within)
@@ -113,10 +113,9 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
 
 /// Alertmanager lacks the receiver.
 pub(super) fn no_receiver(config: &Config, what: &str) -> Finding {
-    let what = format!(
-        "{what}. Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:"
-    );
-    Finding::new(what, receiver(config))
+    let advice =
+        "Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:";
+    Finding::of_setup(what, "", advice, receiver(config))
 }
 
 /// Whether `HOST:PORT` has a port on which the router listens.

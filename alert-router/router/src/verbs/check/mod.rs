@@ -36,7 +36,7 @@ use gjallarhorn_service::secret::environment;
 use nix::sys::statfs::{FsType, statfs};
 
 use super::cli::{CheckOptions, Options};
-use super::{FAILED, WRONG, complain, print, read, serve};
+use super::{FAILED, WRONG, complain, print, read, running, serve, setup};
 use crate::config::{Access, Config};
 use crate::pages;
 use crate::secrets::Credentials;
@@ -65,7 +65,10 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
         Some(file) => format!("configuration: {} is good\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),
     });
-    let mut tally = Tally::default();
+    let mut tally = Tally {
+        is_set_up: source.file().is_some_and(|file| setup::is_set_up(&file)),
+        ..Tally::default()
+    };
     let mut warnings = source.warnings();
     warnings.extend(pages::access::warnings(
         &config,
@@ -88,6 +91,7 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
         Tally {
             failed: 0,
             not_checked: 0,
+            ..
         } => {}
         Tally { failed: 0, .. } => print(
             "nothing failed, but not everything was checked: it is not proven that alerts arrive\n",
@@ -112,7 +116,10 @@ pub(super) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {
     };
     let url = config.prometheus.as_deref().unwrap_or_default();
     let findings = runtime::block_on(async { anyhow::Ok(chain.prometheus(url).await) })?;
-    let mut tally = Tally::default();
+    let mut tally = Tally {
+        is_set_up: true,
+        ..Tally::default()
+    };
     tally.say(
         "prometheus",
         findings
@@ -150,6 +157,13 @@ fn look(
         return Ok(());
     }
     tally.say("services", services::look(config));
+    if tally.is_set_up
+        && let Some(file) = file
+    {
+        tally.say("setup", outdated(file, config));
+    }
+    let mistake = running::compare(options).mistake();
+    tally.say("router", mistake.map(|what| Finding::new(what, "")));
     runtime::block_on(async {
         for section in config.sections() {
             section
@@ -179,6 +193,24 @@ fn look(
         .await;
         Ok(())
     })
+}
+
+/// What has changed since `setup` has run.
+fn outdated(file: &Path, config: &Config) -> Vec<Finding> {
+    let sentences = match setup::outdated(file, config) {
+        Ok(sentences) => sentences,
+        Err(error) => {
+            return vec![Finding {
+                kind: finding::Kind::NotChecked,
+                ..error.into()
+            }];
+        }
+    };
+    let warning = |what: &String| Finding {
+        kind: finding::Kind::Warning,
+        ..Finding::of_setup(what, "", "", "")
+    };
+    sentences.iter().map(warning).collect()
 }
 
 /// Whether a folder, or the one in which it will be created, is on a ZFS pool.

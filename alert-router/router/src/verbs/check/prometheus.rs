@@ -225,11 +225,8 @@ pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding>
     };
     let unlisted = lacking.iter().copied().find(|url| !is_listed(url));
     let what = match names(prometheus.alertmanagers.iter().map(|one| &one.url)).as_str() {
-        "" => Some(
-            "no alert leaves Prometheus, because it knows no Alertmanager. In prometheus.yml:"
-                .to_owned(),
-        ),
-        others => unlisted.map(|_| format!("alerts are sent to {others} only. In prometheus.yml:")),
+        "" => Some("no alert leaves Prometheus, because it knows no Alertmanager".to_owned()),
+        others => unlisted.map(|_| format!("alerts are sent to {others} only")),
     };
     let target = shown(&unlisted.map_or("HOST:9093".into(), address));
     let lines = format!(
@@ -244,7 +241,7 @@ pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding>
             "whether `alert_relabel_configs` drops alerts, because it does not show its configuration",
         ),
     };
-    what.map(|what| Finding::new(what, lines))
+    what.map(|what| Finding::of_setup(&what, "", "In prometheus.yml:", lines))
         .into_iter()
         .chain(relabelled.map(Finding::not_checked))
         .collect()

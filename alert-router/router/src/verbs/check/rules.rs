@@ -1,6 +1,6 @@
 //! Mistakes in the rules that Prometheus has loaded.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_engine::Labels;
 use gjallarhorn_text::duration::exact;
@@ -63,9 +63,18 @@ pub(super) fn judge(groups: &[Group]) -> Vec<Finding> {
         .into_iter()
         .flatten()
         .collect();
+    // On a full disk, all rules fail with the same error.
+    let mut failing: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for rule in rules.iter().filter(|rule| rule.health == "err") {
-        let what = format!("the rule {} fails, so it cannot fire:", shown(rule.alert()));
-        findings.push(Finding::new(what, shown(&rule.last_error)));
+        let alerts = failing.entry(shown(&rule.last_error)).or_default();
+        alerts.insert(rule.alert());
+    }
+    for (error, alerts) in failing {
+        let what = match alerts.len() {
+            1 => format!("the rule {} fails, so it cannot fire:", names(alerts)),
+            _ => format!("the rules {} fail, so they cannot fire:", names(alerts)),
+        };
+        findings.push(Finding::new(what, error));
     }
     findings
 }
@@ -82,27 +91,24 @@ fn missing(rules: &[&Rule]) -> Option<Finding> {
     let gone: Vec<&Alert> = ALERTS.iter().filter(|alert| !is_loaded(alert)).collect();
     let is_hidden = gone.iter().any(|alert| alert.name == WATCHDOG)
         && rules.iter().any(|rule| rule.name == WATCHDOG);
-    let what = format!(
-        "these alerts can never fire, because their rules are not loaded: {}.{} The package gjallarhorn-exporter contains {}. With the \
-         Prometheus Operator, the rules need the labels of its `ruleSelector`. Otherwise put this into prometheus.yml, and reload it:",
-        names(
-            gone.iter()
-                .map(|alert| &alert.name)
-                .collect::<BTreeSet<_>>()
-        ),
-        if is_hidden {
-            " The Watchdog that it has is that of another project."
-        } else {
-            ""
-        },
-        gone.iter()
-            .map(|alert| alert.file.as_str())
-            .collect::<BTreeSet<_>>()
-            .into_iter()
-            .collect::<Vec<_>>()
-            .join(", ")
+    if gone.is_empty() {
+        return None;
+    }
+    let alerts: BTreeSet<&String> = gone.iter().map(|alert| &alert.name).collect();
+    let mut what = format!(
+        "these alerts can never fire, because their rules are not loaded: {}",
+        names(alerts)
     );
-    (!gone.is_empty()).then(|| Finding::new(what, RULE_FILES))
+    if is_hidden {
+        what.push_str(". The Watchdog that it has is that of another project");
+    }
+    let files: BTreeSet<&str> = gone.iter().map(|alert| alert.file.as_str()).collect();
+    let advice = format!(
+        "The package gjallarhorn-exporter contains {}. With the Prometheus Operator, the rules need the labels of its `ruleSelector`. \
+         Otherwise put this into prometheus.yml, and reload it:",
+        Vec::from_iter(files).join(", ")
+    );
+    Some(Finding::of_setup(&what, "", &advice, RULE_FILES))
 }
 
 /// Rule files of a release whose alerts end when their data is missing.

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_text::duration::exact;
 
-use super::finding::{Finding, Kind, names, shown};
+use super::finding::{Finding, Kind, SETUP, names, shown};
 use super::prometheus::{Labels, Origin, Prometheus, Series, Target};
 use super::rules::LONGEST_INTERVAL;
 use super::server::{address, seconds};
-use crate::names::{is_ip, short, without_port};
+use crate::names::{is_host, is_ip, short, without_port};
 use crate::verbs::pods::{BACKUP, Pod};
 
 /// The rules need these in the names of the jobs.
@@ -51,11 +51,10 @@ fn router(prometheus: &Prometheus) -> Option<Finding> {
         .filter(|target| target.labels.origin.job.contains(ROUTER_JOB))
         .collect();
     if routers.is_empty() {
-        let what = "no gjallarhorn-router is scraped, so no alert reports when it is down. Add this job to prometheus.yml, and reload it:";
-        return Some(Finding::new(
-            what,
-            format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193)),
-        ));
+        let what = "no gjallarhorn-router is scraped, so no alert reports when it is down";
+        let advice = "Add this job to prometheus.yml, and reload it:";
+        let lines = format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193));
+        return Some(Finding::of_setup(what, "", advice, lines));
     }
     let down = routers.iter().find(|target| target.health == "down")?;
     let (url, error) = (shown(&address(&down.scrape_url)), shown(&down.last_error));
@@ -102,11 +101,10 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
         .filter(|target| target.labels.origin.job.contains(JOB))
         .collect();
     if ours.is_empty() && prometheus.roles.is_empty() {
-        let what = "no gjallarhorn-exporter is scraped, so nothing is monitored. Run `setup HOST...`, or add this job to prometheus.yml, and reload it:";
-        findings.push(Finding::new(
-            what,
-            format!("scrape_configs:\n{}", scrape_job(JOB, 19134)),
-        ));
+        let what = "no gjallarhorn-exporter is scraped, so nothing is monitored";
+        let advice = "Run `setup HOST...`, or add this job to prometheus.yml, and reload it:";
+        let lines = format!("scrape_configs:\n{}", scrape_job(JOB, 19134));
+        findings.push(Finding::of_setup(what, "HOST...", advice, lines));
     }
     findings.extend(down(&ours));
     findings
@@ -120,6 +118,14 @@ fn down(ours: &[&Target]) -> Vec<Finding> {
         let origin = &target.labels.origin;
         let instance = shown(&origin.instance);
         let error = shown(&target.last_error);
+        if error.contains("status 403") {
+            let what = format!(
+                "the exporter of {instance} refuses Prometheus with status 403. There, add the address of Prometheus to `allow-from` in \
+                 exporter.yaml, and restart the exporter"
+            );
+            findings.push(Finding::new(what, ""));
+            continue;
+        }
         let Some(Pod { role, .. }) = Pod::of_job(&origin.job) else {
             let what = format!(
                 "the exporter of {instance} does not answer: {error}. {JUST_STARTED} Otherwise see whether it runs, on its host:"
@@ -235,7 +241,16 @@ fn instances(prometheus: &Prometheus) -> Vec<Finding> {
             let lines = format!(
                 "static_configs:\n  - targets: ['{target}']\n    labels: {{ instance: {name} }}"
             );
-            findings.push(Finding::new(what, lines));
+            let mut finding = Finding::new(what, lines);
+            // `setup` gives no host an address as its name.
+            if !is_address && is_host(&instance) {
+                let what = format!(
+                    "{name} answers at {target}, which was the address of {instance}. If {instance} has another address now, run this. \
+                     Otherwise make {instance} the hostname of that machine:"
+                );
+                finding.with_setup = Some((what, format!("{SETUP} {instance}=ADDRESS")));
+            }
+            findings.push(finding);
         }
     }
     findings

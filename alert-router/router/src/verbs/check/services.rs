@@ -116,13 +116,15 @@ fn stopped(unit: Unit) -> Option<Finding> {
 
 fn gives_up(unit: Unit, when: &str) -> Option<Finding> {
     let restarts = matches!(unit.property("Restart")?.as_str(), "always" | "on-failure");
-    let what = format!(
-        "{0} stays dead after a reboot {when}. If `setup` has added your hosts, run `sudo gjallarhorn-router setup` again. Otherwise add \
-         this with `sudo systemctl edit {0}`:",
-        unit.name
-    );
-    (!restarts || unit.property("StartLimitIntervalUSec")? != "0")
-        .then(|| warning(what, RESTART_ALWAYS))
+    if restarts && unit.property("StartLimitIntervalUSec")? == "0" {
+        return None;
+    }
+    let what = format!("{} stays dead after a reboot {when}", unit.name);
+    let advice = format!("Add this with `sudo systemctl edit {}`:", unit.name);
+    Some(Finding {
+        kind: Kind::Warning,
+        ..Finding::of_setup(&what, "", &advice, RESTART_ALWAYS)
+    })
 }
 
 fn with_flag(unit: Unit, what: &str, flag: &str) -> Finding {

@@ -17,7 +17,6 @@ use crate::verbs::pods::{DEADLINE_SECONDS, PODS, Pod, QUORUM};
 
 /// The most ports that are asked. They are asked at the same time.
 const MAX_PORTS: usize = 256;
-const SETUP: &str = "sudo gjallarhorn-router setup";
 
 /// The port of a pod on a scraped host.
 #[derive(Clone, Debug)]
@@ -28,9 +27,8 @@ struct Place {
     pod: Pod,
 }
 
-/// Asks the scraped hosts for further exporters. `is_set_up` says whether `setup` has made this
-/// installation.
-pub(super) async fn look(prometheus: &Prometheus, is_set_up: bool) -> Vec<Finding> {
+/// Asks the scraped hosts for further exporters.
+pub(super) async fn look(prometheus: &Prometheus) -> Vec<Finding> {
     let mut asked = JoinSet::new();
     for place in places(prometheus).into_iter().take(MAX_PORTS) {
         asked.spawn(async move { (place.answers().await, place) });
@@ -41,9 +39,9 @@ pub(super) async fn look(prometheus: &Prometheus, is_set_up: bool) -> Vec<Findin
     found.sort_by_key(|place| (place.host.clone(), place.pod.role));
     let mut findings = Vec::new();
     if !found.is_empty() {
-        findings.push(answering(&found, is_set_up));
+        findings.push(answering(&found));
     }
-    findings.extend(members(prometheus, &found, is_set_up));
+    findings.extend(members(prometheus, &found));
     findings
 }
 
@@ -119,7 +117,7 @@ impl Place {
 }
 
 /// One mistake for all exporters that answer and are not scraped.
-fn answering(found: &[Place], is_set_up: bool) -> Finding {
+fn answering(found: &[Place]) -> Finding {
     let mut roles = Vec::new();
     for pod in PODS {
         let own = found.iter().filter(|place| place.pod == pod);
@@ -129,27 +127,19 @@ fn answering(found: &[Place], is_set_up: bool) -> Finding {
         }
     }
     let what = format!(
-        "nobody scrapes {}, so these alerts cannot fire.",
+        "nobody scrapes {}, so these alerts cannot fire",
         roles.join(" and ")
     );
-    if is_set_up {
-        let mut hosts: Vec<String> = found.iter().map(Place::argument).collect();
-        hosts.dedup();
-        return Finding::new(
-            format!("{what} Run:"),
-            format!("{SETUP} {}", hosts.join(" ")),
-        );
-    }
+    let mut hosts: Vec<String> = found.iter().map(Place::argument).collect();
+    hosts.dedup();
     let jobs: Vec<String> = found.iter().map(Place::job).collect();
-    Finding::new(
-        format!("{what} Add this to `scrape_configs` in prometheus.yml, and reload it:"),
-        jobs.join("\n"),
-    )
+    let advice = "Add this to `scrape_configs` in prometheus.yml, and reload it:";
+    Finding::of_setup(&what, &hosts.join(" "), advice, jobs.join("\n"))
 }
 
 /// The members of a cluster whose own view is missing. It is only a warning, because the other
 /// members still see whether they answer.
-fn members(prometheus: &Prometheus, found: &[Place], is_set_up: bool) -> Option<Finding> {
+fn members(prometheus: &Prometheus, found: &[Place]) -> Option<Finding> {
     let has_finding = |node: &str| {
         let is_found = |place: &Place| place.pod == QUORUM && is_same_host(&place.host, node);
         let is_silent = |target: &Target| {
@@ -168,15 +158,11 @@ fn members(prometheus: &Prometheus, found: &[Place], is_set_up: bool) -> Option<
         return None;
     }
     let what = format!(
-        "nobody scrapes the role quorum on {}, of the cluster's control plane. Start an exporter with that role there, and add it",
+        "nobody scrapes the role quorum on {}, of the cluster's control plane. Start an exporter with that role there",
         names(&nodes)
     );
-    let finding = if is_set_up {
-        let command = format!("{SETUP} {}", Vec::from_iter(nodes).join(" "));
-        Finding::new(format!("{what}:"), command)
-    } else {
-        Finding::new(format!("{what} to prometheus.yml"), "")
-    };
+    let hosts = Vec::from_iter(nodes).join(" ");
+    let finding = Finding::of_setup(&what, &hosts, "Add it to prometheus.yml", "");
     Some(Finding {
         kind: Kind::Warning,
         ..finding
@@ -188,6 +174,7 @@ mod tests {
     use serde_json::{from_value, json};
 
     use super::*;
+    use crate::verbs::check::finding::SETUP;
     use crate::verbs::pods::BACKUP;
 
     /// Each target has a job, an instance, an address and its health.
@@ -203,7 +190,10 @@ mod tests {
     }
 
     async fn text(prometheus: &Prometheus, is_set_up: bool) -> String {
-        let findings = look(prometheus, is_set_up).await;
+        let mut findings = look(prometheus).await;
+        if is_set_up {
+            findings = findings.into_iter().map(Finding::for_setup).collect();
+        }
         findings.iter().map(|one| one.text("prometheus")).collect()
     }
 

@@ -12,7 +12,7 @@ use nix::unistd::Group;
 use ring::rand::{SecureRandom as _, SystemRandom};
 use serde::{Deserialize, Serialize};
 
-use super::reactions;
+use super::offers;
 use crate::config::edit::{Edited, Left, edit};
 use crate::config::{self, Config};
 use crate::serve::reload::Source;
@@ -65,6 +65,30 @@ pub(super) fn config_file(path: &Path, text: Option<String>) -> Result<File> {
         text,
     )?;
     Ok(file.with_rights(disk::rights(path).unwrap_or(disk::private(group()?))))
+}
+
+/// Adds to a plan that the service can read the configuration, and the secrets in its folder. After
+/// a restore, the number of their group may be that of another machine.
+pub(super) fn readable(mut files: Vec<File>, path: &Path, config: &Config) -> Result<Vec<File>> {
+    let secrets = config.secret_files().into_iter();
+    let secrets = secrets.map(|file| PathBuf::from(file.to_string()));
+    for own in secrets
+        .filter(|secret| secret.parent() == path.parent())
+        .chain([path.to_owned()])
+    {
+        let about = "the service must be able to read it";
+        files.push(File::new(
+            &own,
+            Kind::Secret,
+            Reader::Router,
+            about,
+            disk::read(&own)?,
+        )?);
+    }
+    let rights = disk::private(group()?);
+    Ok(plan::needed(
+        files.into_iter().map(|file| file.with_rights(rights)),
+    ))
 }
 
 /// The group of the service, or that of root if there is none.
@@ -126,8 +150,8 @@ pub(super) fn changes(
         }
     }
     let mut edited = edit(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
-    if setup.adds_reactions {
-        edited.text = reactions::add(&edited.text)?;
+    for line in &setup.added_lines {
+        edited.text = offers::add(&edited.text, line)?;
     }
     files.push(config_file(path, Some(edited.text.clone()))?);
     Ok((plan::needed(files), edited))

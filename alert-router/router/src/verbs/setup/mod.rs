@@ -12,16 +12,16 @@ mod alertmanager;
 mod files;
 mod first_target;
 mod host;
+mod offers;
 mod partner;
 mod questions;
-mod reactions;
 mod servers;
 mod service;
 
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_setup::plan::{self, Kind};
@@ -38,7 +38,7 @@ use crate::serve::reload::{DEFAULT_FILE, Source};
 use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
 use files::{File, HEADER, Reader};
-pub(super) use host::is_set_up;
+pub(super) use host::{is_set_up, outdated};
 
 const LOGIN: &str = "
 Other machines can read the router's pages. To start a maintenance or close an alert there, a browser needs a code, once:
@@ -102,19 +102,20 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
         dry_run: flags.dry_run,
         ..SetupOptions::default()
     };
+    let same_address = Options {
+        listen: Vec::new(),
+        ..options.clone()
+    };
+    let mended = host::set_up(path, old, &same_address, &servers_only);
     // A target must be replaceable while the servers are out of order.
-    if let Err(error) = host::set_up(
-        path,
-        old,
-        &Options {
-            listen: Vec::new(),
-            ..options.clone()
-        },
-        &servers_only,
-    ) {
+    if let Err(error) = &mended {
         print(&format!("warning: {error:#}\n"));
     }
-    set_up(path, &files::config(path)?, options, flags)
+    set_up(path, &files::config(path)?, options, flags)?;
+    if mended.is_err() || flags.dry_run {
+        return Ok(());
+    }
+    host::follow_targets(path, &files::config(path)?, flags)
 }
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
@@ -126,11 +127,13 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
             secrets: Vec::new(),
             folder,
             typed: None,
-            adds_reactions: false,
+            added_lines: Vec::new(),
         },
     );
     questions::ask_all(&mut new, &mut setup, options, flags)?;
-    setup.adds_reactions = setup.asks && reactions::ask(path, &new)?;
+    if setup.asks {
+        setup.added_lines = offers::ask(path, &new)?;
+    }
     let (changes, edited) = files::changes(path, old, &new, &setup)?;
     if !carry_out(path, &changes, flags)? {
         return Ok(());
@@ -152,7 +155,7 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
     let text = disk::read(path)?.unwrap_or_default();
     let kept = without_own_sections(&text, old);
     let edited = edit(&text, old, &kept);
-    let rest = Some(reactions::remove(&edited.text)).filter(|rest| rest != HEADER && path.exists());
+    let rest = Some(offers::remove(&edited.text)).filter(|rest| rest != HEADER && path.exists());
     let mut changes = vec![files::config_file(path, rest)?];
     let in_use = kept.secret_files();
     let is_own = |file: &&&SecretFile| {
@@ -183,12 +186,16 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
 
 /// Changes the files and restarts the service. False if the person said no.
 fn carry_out(path: &Path, changes: &[File], flags: &SetupOptions) -> Result<bool> {
-    if changes.is_empty() {
-        print("Nothing has to be changed.\n");
-        return Ok(true);
-    }
     let has_service =
         path == DEFAULT_FILE && system::systemctl(&["is-enabled", service::UNIT]).is_ok();
+    if changes.is_empty() {
+        print("Nothing has to be changed.\n");
+        let Some(mistake) = service::mistake(path) else {
+            return Ok(true);
+        };
+        ensure!(has_service || flags.dry_run, mistake);
+        print(&format!("{}\n", service::OUTDATED));
+    }
     print(&if flags.dry_run {
         changes.iter().map(show::whole).collect()
     } else {
@@ -197,7 +204,9 @@ fn carry_out(path: &Path, changes: &[File], flags: &SetupOptions) -> Result<bool
     if flags.dry_run && has_service {
         print(&format!("--- systemctl restart {}\n", service::UNIT));
     }
-    let question = if has_service {
+    let question = if changes.is_empty() {
+        "Restart the service?"
+    } else if has_service {
         "Change them and restart the service?"
     } else {
         "Change them?"

@@ -1,22 +1,45 @@
 //! Restarts the service of the package, and waits until the router answers.
 
-use anyhow::{Context, Result};
+use std::path::Path;
+
+use anyhow::{Context, Result, ensure};
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_service::runtime;
 
 use crate::config::Config;
-use crate::verbs::{local, print, system};
+use crate::serve::last_good;
+use crate::serve::reload::DEFAULT_FILE;
+use crate::verbs::cli::Options;
+use crate::verbs::{local, print, running, system};
 
 /// The unit of the package.
 pub(super) const UNIT: &str = "gjallarhorn-router.service";
 /// How many seconds the router may take to answer after its start.
 const START: u64 = 30;
 
+/// Why the service is restarted although no file changes.
+pub(super) const OUTDATED: &str = "The running router does not use its file as it is now.";
+
+/// Why the running router does not do what this file says.
+pub(super) fn mistake(path: &Path) -> Option<String> {
+    let mut options = Options::default();
+    // The usual file may be missing.
+    if path != DEFAULT_FILE {
+        options.config = Some(path.to_owned());
+    }
+    running::compare(&options).mistake()
+}
+
 /// Restarts the service and waits until it answers.
 ///
 /// # Errors
 /// It does not start or does not answer; the error says where to look.
 pub(super) fn restart(config: &Config) -> Result<()> {
+    let path = Path::new(DEFAULT_FILE);
+    // The router would take a file that was deleted on purpose for one that was lost.
+    if !path.exists() {
+        last_good::forget(config);
+    }
     system::restart(UNIT)?;
     let (client, url) = local::connect(None, config)?;
     let url = format!("{url}/-/ready");
@@ -34,6 +57,10 @@ pub(super) fn restart(config: &Config) -> Result<()> {
     .with_context(|| {
         format!("{UNIT} runs, but {url} does not answer; its log: journalctl -u {UNIT} -n 20")
     })?;
+    ensure!(
+        mistake(path).is_none(),
+        "{UNIT} cannot use its file, and runs with an earlier one; its log: journalctl -u {UNIT} -n 20"
+    );
     print(&format!("{UNIT} was restarted and answers\n"));
     Ok(())
 }

@@ -71,6 +71,12 @@ impl WebConfig {
             .transpose()
     }
 
+    /// The file.
+    #[must_use]
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
     /// The certificate of this server (PEM), if it uses TLS.
     #[must_use]
     pub fn certificate(&self) -> Option<&[u8]> {
@@ -110,6 +116,7 @@ impl WebConfig {
         let protection = Protection {
             access: access.subscribe(),
         };
+        let readers = access.clone();
         let mut failed = String::new();
         let read = move |_| {
             let outcome = read_again(&path, &mut files)
@@ -132,8 +139,11 @@ impl WebConfig {
             Failure::new(FailureKind::Refused, "start", "a thread").because(error)
         })?;
         tokio::spawn(async move {
-            loop {
-                tokio::time::sleep(INTERVAL).await;
+            // A program may start its server anew.
+            while tokio::time::timeout(INTERVAL, readers.closed())
+                .await
+                .is_err()
+            {
                 let Ok(ticket) = worker.begin() else { return };
                 let _ = worker.finished(ticket).await;
             }

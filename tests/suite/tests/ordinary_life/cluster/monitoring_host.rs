@@ -37,6 +37,7 @@ impl MonitoringHost {
         let answers = [
             ("URL, token or address", url.as_str()),
             ("reactions on? [y/N]", ""),
+            ("weekly report? [Y/n]", ""),
             ("with apt? [Y/n]", ""),
             ("services? [Y/n]", ""),
             ("ring? [Y/n]", ""),

@@ -10,7 +10,8 @@ use yaml_serde::Value;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
-use super::{File, Reader, first_files, network, pair_secrets, test_alert};
+use super::router_down::{self, Direct};
+use super::{File, Reader, Record, first_files, network, pair_secrets, test_alert};
 use crate::alerts::LABEL;
 use crate::terminal::print;
 
@@ -157,13 +158,7 @@ impl<'a> Configuration<'a> {
                 format!("receiver: {RECEIVER}\n{GROUPING}"),
                 why,
             ))?;
-        } else if self.receiver(&root).is_some_and(sends_nothing) {
-            print(&format!(
-                "warning: Alertmanager's default receiver `{}` sends nothing, so it cannot tell you when the router is down. \
-                 A heartbeat can: `setup` without hosts asks for one.\n",
-                root.escape_debug()
-            ));
-        } else {
+        } else if !self.receiver(&root).is_some_and(sends_nothing) {
             route.push_str(
                 "\n  # The router cannot report its own failure, so these go to your receiver too.",
             );
@@ -181,6 +176,46 @@ impl<'a> Configuration<'a> {
             )
             .known_by("matchers"),
         )
+    }
+
+    /// Whether an alert about the router goes to a receiver that does not need the router.
+    pub(super) fn reports_router(&self) -> bool {
+        yaml::tree(self.file.text()).is_ok_and(|tree| reports_router(&tree["route"]))
+    }
+
+    /// Sends RouterDown straight to the targets, unless it goes to a receiver of the person. Returns
+    /// the copies of their secrets.
+    pub(super) fn report_router(&mut self, direct: &Direct, record: &Record) -> Result<Vec<File>> {
+        let name = router_down::RECEIVER;
+        let route = format!(
+            "matchers: ['alertname=\"RouterDown\"', 'severity=\"critical\"']\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
+             - {{receiver: {name}, continue: true}}\n  - {{receiver: {RECEIVER}}}"
+        );
+        let why = "the router cannot report that it is down";
+        let change = |action, list: &str, item: &str| Edit::new(action, list, item, why);
+        let add = |receiver: &str| change(Action::Append, "receivers", receiver).known_by("name");
+        match (self.receiver(name).cloned(), direct.receiver()) {
+            (None, Some(new)) if !self.reports_router() => {
+                self.file.edit(add(&new))?;
+                self.file
+                    .edit(change(Action::Prepend, "route.routes", &route).known_by("matchers"))?;
+            }
+            // One that a person has edited stays.
+            (Some(old), new)
+                if record.has_added(&old)
+                    && new.as_deref().map(yaml::tree).transpose()? != Some(old.clone()) =>
+            {
+                let old = yaml_serde::to_string(&old)?;
+                self.file
+                    .edit(change(Action::Remove, "receivers", old.trim_end()))?;
+                self.file.edit(match new {
+                    Some(new) => add(&new),
+                    None => change(Action::Remove, "route.routes", &route),
+                })?;
+            }
+            _ => {}
+        }
+        direct.files(self.file.text(), self.daemon)
     }
 
     /// Takes our alerts out of inhibitions by severity alone. By the one in Debian's example, a
@@ -247,6 +282,19 @@ fn matches(route: &Value, name: &str, value: &str) -> bool {
 
 fn has_own_route(route: &Value) -> bool {
     matches(route, LABEL.0, LABEL.1) || items(&route["routes"]).iter().any(has_own_route)
+}
+
+/// Whether this route, or one below it, is about the router and has another receiver.
+fn reports_router(route: &Value) -> bool {
+    let is_other = |route: &Value| {
+        route["receiver"]
+            .as_str()
+            .is_some_and(|name| name != RECEIVER)
+    };
+    let inner = items(&route["routes"]);
+    let is_about_router = texts(&route["matchers"]).any(|matcher| matcher.contains("Router"));
+    (is_about_router && (is_other(route) || inner.iter().any(is_other)))
+        || inner.iter().any(reports_router)
 }
 
 fn repeats_watchdog(route: &Value) -> bool {

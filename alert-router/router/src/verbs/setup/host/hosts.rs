@@ -4,7 +4,9 @@ use std::net::Ipv6Addr;
 
 use anyhow::{Context, Result, bail, ensure};
 
+use super::daemon::Daemon;
 use super::network;
+use super::prometheus::Answer;
 use crate::config::Access;
 use crate::names::{is_host, is_ip, is_this_machine, short};
 use crate::terminal::print;
@@ -168,6 +170,17 @@ pub(super) fn check(texts: &[String], skip_check: bool) -> Result<Vec<Host>> {
 pub(super) fn if_it_answers(text: &str) -> Option<Host> {
     let typed = Typed::read(text).ok()?;
     host(&typed, Some(&exporter(&typed.address()).ok()?)).ok()
+}
+
+/// Whether a host has an exporter, and Prometheus says that it does not scrape it.
+pub(super) fn is_unscraped(prometheus: &Daemon, host: &str) -> bool {
+    let address = format!("{host}:{PORT}");
+    let Ok(answer) = prometheus.json::<Answer>("/api/v1/targets?state=active") else {
+        return false;
+    };
+    let targets = answer.data.active_targets.iter();
+    let mut scraped = targets.filter_map(|target| network::address(&target.scrape_url));
+    !scraped.any(|one| network::is_same(&one, &address)) && exporter(&address).is_ok()
 }
 
 /// The address of the node_exporter on the host with this address, if it has one.

@@ -1,7 +1,7 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
 //! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is
-//!    missing.
+//!    missing. [`machine`] follows a new address, or a move to another machine.
 //! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and
 //!    [`grafana`] plan the files for the servers that [`daemon`] finds. What is there already is
 //!    left alone, so a second run completes a killed one.
@@ -20,6 +20,7 @@ mod flags;
 mod grafana;
 mod hosts;
 mod listen;
+mod machine;
 mod network;
 mod packages;
 mod pair_secrets;
@@ -28,6 +29,7 @@ mod prometheus;
 mod reload;
 mod report;
 mod router;
+mod router_down;
 mod run;
 mod targets;
 mod test_alert;
@@ -38,19 +40,23 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_setup::plan::Kind;
+use gjallarhorn_setup::show;
 
 use super::files::{File, Reader};
 use super::service;
 use crate::alerts;
 use crate::config::Config;
 use crate::serve::reload::DEFAULT_FILE;
-use crate::terminal::print;
+use crate::terminal::{ask_yes, print};
 use crate::verbs::check;
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::system::Unit;
 use daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
 use hosts::Host;
+pub(in crate::verbs) use machine::outdated;
 use packages::Missing;
+use reload::Services;
+use router_down::Direct;
 use run::Run;
 use targets::Targets;
 
@@ -92,6 +98,7 @@ pub(super) fn set_up(
         flags.remove.is_empty() || !record.files.is_empty(),
         "`setup` has added no host yet, so there is none to remove"
     );
+    let is_restored = machine::adopt(&mut record);
     // Until a run has come to its end.
     let is_first = !record.is_loaded && flags.remove.is_empty();
     let mut hosts = hosts::check(&flags.hosts, flags.skip_check)?;
@@ -107,13 +114,10 @@ pub(super) fn set_up(
         .and_then(hosts::if_it_answers)
         .filter(|host| !is_named(host));
     hosts.extend(partner);
-    if is_first && !hosts.iter().any(|host| network::is_local(&host.address)) {
-        hosts.extend(hosts::if_it_answers("127.0.0.1"));
-    }
     let missing = Missing::find(old, is_first, flags.partner.is_some())?;
     // A mistake in the settings stops it before anything is installed.
     alerts::Source::find(Path::new(alerts::SETTINGS))?;
-    let (mut new, setup) = router::ask(config_file, old, options, flags)?;
+    let (mut new, setup) = router::ask(config_file, old, options, flags, &mut record)?;
     let installed = missing.provide(flags)?;
     let rules = prometheus::rules(Path::new(alerts::SETTINGS))?;
 
@@ -123,8 +127,15 @@ pub(super) fn set_up(
     };
     let (prometheus, alertmanager) = (&find(&PROMETHEUS)?, &find(&ALERTMANAGER)?);
     router::connect(&mut new, prometheus, alertmanager)?;
+    let targets = Targets::read(prometheus)?;
+    hosts.extend(machine::own_host(
+        &targets,
+        &hosts,
+        &flags.remove,
+        &mut record,
+    ));
     if flags.hosts.is_empty() {
-        hosts.extend(Targets::read(prometheus)?.with_new_pods(&flags.remove));
+        hosts.extend(targets.with_new_pods(&flags.remove));
     }
     let run = Run {
         config_file,
@@ -136,10 +147,12 @@ pub(super) fn set_up(
         alertmanager,
         hosts: &hosts,
         is_first,
+        is_restored,
     };
     let files = run
         .plan(&setup, rules, &record)
         .context("no file was changed")?;
+    // Without hosts, the questions for targets follow, and restart a router that is out of date.
     if files.is_empty() && record.is_loaded && !flags.names_hosts() {
         check::warn_of_services(&new);
         return Ok(());
@@ -156,6 +169,36 @@ pub(super) fn set_up(
     } else {
         Ok(())
     }
+}
+
+/// Gives Alertmanager the targets that `setup` without hosts has just changed.
+pub(super) fn follow_targets(
+    config_file: &Path,
+    config: &Config,
+    flags: &SetupOptions,
+) -> Result<()> {
+    let _turn = lock(config_file, flags)?;
+    let path = record_file(config_file);
+    let mut record = Record::load(&path)?;
+    if flags.external_url.is_some() {
+        machine::external_url(config, flags, &mut record);
+    }
+    let daemon = Daemon::ready(&ALERTMANAGER, config)?;
+    let mut routing = alertmanager::Configuration::read(&daemon)?;
+    let mut files = routing.report_router(&Direct::of(config, None, &daemon)?, &record)?;
+    files.push(routing.file);
+    files.retain(File::is_needed);
+    if files.is_empty() {
+        return record.store(&path);
+    }
+    print(&show::changes(&files, false));
+    if !show::is_agreed(false, flags.yes, || ask_yes(QUESTION, true))? {
+        return record.store(&path);
+    }
+    files.iter().try_for_each(|file| record.note(file))?;
+    record.store(&path)?;
+    let changed = Services { config_file }.change(&files, &[Reader::Alertmanager].into());
+    changed.map_err(|failed| failed.error)
 }
 
 /// Keeps a second `setup` out until it is dropped.

@@ -8,15 +8,13 @@ use gjallarhorn_service::secret::{Secret, environment};
 
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon};
-use super::{File, alertmanager, network, pair_secrets};
+use super::{File, Record, alertmanager, machine, network, pair_secrets};
 use crate::config::{Access, Config, Sender};
 use crate::names::DEFAULT_SENDER;
 use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
 use crate::verbs::cli::{Options, SetupOptions};
-use crate::verbs::receiver;
-use crate::verbs::setup::{files, first_target, partner, questions, reactions};
-use crate::verbs::system::hostname;
+use crate::verbs::setup::{files, first_target, offers, partner, questions};
 
 /// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or
 /// two minutes.
@@ -28,6 +26,7 @@ pub(super) fn ask(
     old: &Config,
     options: &Options,
     flags: &SetupOptions,
+    record: &mut Record,
 ) -> Result<(Config, Setup)> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
     let (mut new, mut setup) = (
@@ -37,13 +36,13 @@ pub(super) fn ask(
             secrets: Vec::new(),
             folder,
             typed: None,
-            adds_reactions: false,
+            added_lines: Vec::new(),
         },
     );
     new.set_up_targets(&flags.target_flags(), &mut setup)?;
     if new.remote_targets().next().is_none() && !flags.yes {
         first_target::ask_until_set(&mut new, &mut setup)?;
-        setup.adds_reactions = reactions::ask(path, &new)?;
+        setup.added_lines = offers::ask(path, &new)?;
     }
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
     partner::set(&mut new, &mut setup, flags)?;
@@ -61,10 +60,7 @@ pub(super) fn ask(
             .unwrap_or("19193");
         new.listen = vec![format!(":{port}")];
     }
-    if new.external_url.is_none() && is_open(&new) {
-        new.external_url =
-            Some(receiver::url(&new).replace("//127.0.0.1:", &format!("//{}:", hostname())));
-    }
+    new.external_url = machine::external_url(&new, flags, record);
     if is_reachable(&new) && !is_reachable(old) {
         new.login.get_or_insert(true);
     }

@@ -12,6 +12,7 @@ use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, BY_HAND, Daemon};
 use super::hosts::Host;
 use super::reload::Services;
+use super::router_down::Direct;
 use super::targets::Targets;
 use super::test_alert::{self, Test};
 use super::{File, Reader};
@@ -21,12 +22,17 @@ use crate::config::Config;
 use crate::targets::setup::Setup;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::{Options, SetupOptions};
-use crate::verbs::setup::{questions, service};
+use crate::verbs::setup::{files, questions, service};
 use crate::verbs::system::{self, Unit};
 use crate::verbs::{check, local};
 
 const REMOVED: &str = "\
 Its open alerts end as \"removed\" within ten minutes. If one stays, this lists and closes it: sudo gjallarhorn-router close
+";
+
+const UNREPORTED: &str = "\
+warning: Alertmanager cannot send to your targets itself, so it cannot tell you when the router is down. A heartbeat can: `setup` \
+without hosts asks for one.
 ";
 
 /// What a run knows.
@@ -41,6 +47,8 @@ pub(super) struct Run<'a> {
     pub(super) alertmanager: &'a Daemon,
     pub(super) hosts: &'a [Host],
     pub(super) is_first: bool,
+    /// The router's files come from another machine.
+    pub(super) is_restored: bool,
 }
 
 impl Run<'_> {
@@ -52,6 +60,9 @@ impl Run<'_> {
         record: &Record,
     ) -> Result<Vec<File>> {
         let (mut files, token) = router::files(self.config_file, self.old, self.new, setup)?;
+        if self.is_restored {
+            files = files::readable(files, self.config_file, self.new)?;
+        }
         let router = &local::address(self.new);
         let mut scraping = prometheus::Configuration::read(self.prometheus)?;
         let mut routing = alertmanager::Configuration::read(self.alertmanager)?;
@@ -111,6 +122,11 @@ impl Run<'_> {
         routing.route()?;
         routing.exempt();
         files.extend(routing.send_to(router, token.reveal())?);
+        let direct = Direct::of(self.new, Some(setup), self.alertmanager)?;
+        files.extend(routing.report_router(&direct, record)?);
+        if self.is_first && other.is_none() && !routing.reports_router() {
+            print(UNREPORTED);
+        }
         if let Some(other) = &other {
             routing.send_to_other(other)?;
             files.extend(pair_secrets::certificates(
@@ -194,6 +210,10 @@ impl Run<'_> {
             readers.extend(record.files.iter().map(|entry| entry.reader));
         }
         if Unit::find(&[service::UNIT]).is_some_and(|unit| unit.pid.is_none()) {
+            readers.insert(Reader::Router);
+        }
+        if !readers.contains(&Reader::Router) && service::mistake(self.config_file).is_some() {
+            print(&format!("\n{} It is restarted.\n", service::OUTDATED));
             readers.insert(Reader::Router);
         }
         print(&if files.is_empty() {

@@ -225,6 +225,21 @@ impl Targets {
             .filter_map(|group| Some((group.label("instance"), group.targets.first()?.as_str())))
     }
 
+    /// Whether a person means this machine by the argument of `--remove`.
+    pub(super) fn is_this_machine(&self, text: &str) -> bool {
+        let mut meant = self
+            .exporters
+            .groups
+            .iter()
+            .filter(|group| !group.is_pod() && group.is_meant(name_in(text)));
+        meant.any(|group| {
+            group
+                .targets
+                .iter()
+                .any(|address| network::is_local(address))
+        })
+    }
+
     /// The hosts on which a pod answers that is not in the list yet. `removed` are about to leave.
     pub(super) fn with_new_pods(&self, removed: &[String]) -> Vec<Host> {
         let groups = &self.exporters.groups;

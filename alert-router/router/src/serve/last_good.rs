@@ -1,0 +1,79 @@
+//! A copy of the last configuration with which the router ran, in its state directory. It has no
+//! comments, because people keep secrets in those. The values only name files with secrets.
+
+use std::path::{Path, PathBuf};
+
+use gjallarhorn_service::whole_file::{self, Access};
+use gjallarhorn_service::{bounded, config};
+use tracing::warn;
+
+use super::reload::{Content, Source};
+use crate::config::Config;
+
+const NAME: &str = "last-good.yaml";
+/// More than a configuration may have.
+const LIMIT_BYTES: usize = 4 << 20;
+
+/// Writes the copy, unless it is up to date. Blocks.
+pub(super) fn store(source: &Source, content: &Content) {
+    let path = content.config.state_dir.join(NAME);
+    let text = header(source) + &content.text;
+    if bounded::read_text(&path, LIMIT_BYTES).is_ok_and(|old| old == text) {
+        return;
+    }
+    if let Err(error) = whole_file::replace(&path, text, Access::Private) {
+        warn!(%error, "cannot keep a copy of the configuration");
+    }
+}
+
+/// The copy of this source's file. Blocks.
+pub(crate) fn load(source: &Source) -> Option<Content> {
+    let path = state_dirs(source)
+        .into_iter()
+        .map(|folder| folder.join(NAME))
+        .find(|path| {
+            // Several files may name the same directory.
+            bounded::read_text(path, LIMIT_BYTES)
+                .is_ok_and(|text| text.starts_with(&header(source)))
+        })?;
+    let copy = Source {
+        path: Some(path),
+        ..source.clone()
+    };
+    copy.content().ok()
+}
+
+/// Deletes the copy, so that the next start has only the file.
+pub(crate) fn forget(config: &Config) {
+    let _ = std::fs::remove_file(config.state_dir.join(NAME));
+}
+
+/// Whether a directory refuses to be written, although nothing is. Blocks.
+pub(super) fn is_read_only(state_dir: &Path) -> bool {
+    let opened = std::fs::OpenOptions::new()
+        .write(true)
+        .open(state_dir.join(NAME));
+    opened.is_err_and(|error| error.kind() == std::io::ErrorKind::ReadOnlyFilesystem)
+}
+
+fn header(source: &Source) -> String {
+    let path = source.usual_path();
+    let path = std::path::absolute(path).unwrap_or_else(|_| path.to_owned());
+    let path = path.display().to_string();
+    format!("# The last good content of {}\n", path.escape_debug())
+}
+
+/// Where the copy may be. The file that says so may have a mistake, so only its line is read.
+fn state_dirs(source: &Source) -> Vec<PathBuf> {
+    if let Some(folder) = &source.overrides.state_dir {
+        return vec![folder.clone()];
+    }
+    let text = bounded::read(source.usual_path(), LIMIT_BYTES).unwrap_or_default();
+    let text = String::from_utf8_lossy(&text);
+    let lines = text.lines().filter(|line| line.contains("state_dir"));
+    let named = lines.filter_map(|line| config::parse::<Config>("", line.trim()).ok());
+    named
+        .chain([Config::default()])
+        .map(|config| config.state_dir)
+        .collect()
+}

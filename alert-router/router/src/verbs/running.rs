@@ -1,0 +1,123 @@
+//! Asks the running router whether it has the configuration of the file, and `reload`.
+
+use std::process::ExitCode;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use gjallarhorn_client::Method;
+use gjallarhorn_service::runtime;
+use gjallarhorn_service::secret::environment;
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
+
+use super::cli::Options;
+use super::{local, report, serve, system};
+use crate::config::Config;
+use crate::installation::COMMANDS;
+use crate::serve::last_good;
+use crate::serve::reload::Content;
+use crate::serve::running::{PATH, Running};
+
+/// How many seconds a router may take from a reload to its new configuration.
+const SWITCH: u64 = 15;
+
+/// What the running router says about its configuration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    Same,
+    Other,
+    /// It could not use a file that the configuration names.
+    Incomplete,
+    /// No router answers the question. One of an earlier release does not know it.
+    Unknown,
+}
+
+impl Verdict {
+    /// Why the file says nothing about the alerts that the running router gets.
+    pub(super) fn mistake(self) -> Option<String> {
+        let what = match self {
+            Verdict::Other => "the running router has another configuration than the file",
+            Verdict::Incomplete => {
+                "the running router could not read one of its secrets or certificates"
+            }
+            Verdict::Same | Verdict::Unknown => return None,
+        };
+        let command = COMMANDS.replace("systemctl reload gjallarhorn-router");
+        Some(format!("{what}. Apply the file: sudo {command}"))
+    }
+}
+
+/// The configuration by which the running router is reached. The file may have another address or
+/// token by now.
+pub(super) fn last_config(options: &Options) -> Option<Config> {
+    last_good::load(&serve::source(options)).map(|content| content.config)
+}
+
+/// Asks the router on this machine. Blocks.
+pub(super) fn compare(options: &Options) -> Verdict {
+    let Ok(file) = serve::source(options).content() else {
+        return Verdict::Unknown;
+    };
+    let mut configs = last_config(options)
+        .into_iter()
+        .chain([file.config.clone()]);
+    match configs.find_map(|config| ask(options, &config).ok()) {
+        None => Verdict::Unknown,
+        Some(running) if running.sha256 != Running::of(&file, true).sha256 => Verdict::Other,
+        Some(running) if !running.complete => Verdict::Incomplete,
+        Some(_) => Verdict::Same,
+    }
+}
+
+fn ask(options: &Options, config: &Config) -> Result<Running> {
+    let web_config = options.web_config.as_deref();
+    let answer = runtime::block_on(local::ask(web_config, config, Method::GET, PATH))?;
+    Ok(serde_json::from_str(&answer)?)
+}
+
+/// `reload`: lets the running router read its files again, and fails if it refuses them.
+pub(super) fn reload(options: &Options) -> ExitCode {
+    report(reload_and_wait(options).map(|()| "the router runs with the file\n".to_owned()))
+}
+
+fn reload_and_wait(options: &Options) -> Result<()> {
+    let file: Result<Content> = serve::source(options)
+        .content()
+        .map_err(anyhow::Error::from_boxed);
+    let named = file.as_ref().ok().map(|file| file.config.clone());
+    let config = last_config(options).or(named).unwrap_or_default();
+    let web_config = options.web_config.as_deref();
+    let asked = runtime::block_on(local::request(
+        web_config,
+        &config,
+        Method::POST,
+        "/-/reload",
+    ));
+    let unreached = match asked {
+        Ok((200, _)) => None,
+        Ok((500, why)) => bail!("{}", why.trim_end()),
+        Ok((status, _)) => Some(anyhow::anyhow!("the router answers with status {status}")),
+        Err(error) => Some(error),
+    };
+    // As `ExecReload`. The service may have users, or flags that this command does not know.
+    let service = environment("MAINPID").and_then(|pid| pid.parse().ok());
+    let has_accepted = unreached.is_none();
+    if let Some(error) = unreached {
+        let Some(pid @ 1..) = service else {
+            return Err(error);
+        };
+        kill(Pid::from_raw(pid), Signal::SIGHUP).context("send SIGHUP to the router")?;
+        file?;
+        if compare(options) == Verdict::Unknown {
+            return Ok(());
+        }
+    }
+    let same = system::until(SWITCH, || match compare(options) {
+        Verdict::Same => Some(()),
+        _ => None,
+    });
+    ensure!(
+        same.is_some() || (has_accepted && service.is_some()),
+        "the router does not run with the file. Its log says why"
+    );
+    Ok(())
+}

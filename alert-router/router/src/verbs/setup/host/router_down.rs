@@ -1,0 +1,161 @@
+//! The receiver with which Alertmanager itself says that the router is down.
+//!
+//! Alertmanager 0.25 reads no URL of Discord from a file. It does read that of Slack, and Discord
+//! accepts Slack's format at another path of the same webhook.
+
+use std::path::Path;
+
+use anyhow::Result;
+use gjallarhorn_engine::{Labels, Zone};
+use gjallarhorn_service::secret::{Secret, SecretFile, environment};
+use gjallarhorn_setup::yaml::quoted;
+
+use super::daemon::Daemon;
+use super::{File, Reader};
+use crate::config::{self, Config};
+use crate::targets::discord::webhook_url::WebhookUrl;
+use crate::targets::mail::{Mail, Tls};
+use crate::targets::setup::Setup;
+
+/// Not `gjallarhorn…`, by which the router and `check` know the receivers that lead to the router.
+pub(super) const RECEIVER: &str = "without-router";
+/// The copies of the secrets, beside Alertmanager's configuration.
+const URL_FILE: &str = "gjallarhorn-webhook-url";
+const PASSWORD_FILE: &str = "gjallarhorn-mail-password";
+/// Templates of Alertmanager.
+const LINE: &str = "🔴 {{ (index .Alerts 0).Annotations.summary }}";
+const ACTION: &str = "{{ (index .Alerts 0).Annotations.action }}";
+
+/// What Alertmanager needs to reach the targets.
+#[derive(Debug, Default)]
+pub(super) struct Direct {
+    /// The keys of the receiver, besides its name.
+    integrations: String,
+    /// The names of the copies, and their secrets.
+    copies: Vec<(&'static str, Secret)>,
+}
+
+impl Direct {
+    /// One webhook and the mail recipients, of those targets to which the router would send the
+    /// alert. `setup` has the secrets that are not written yet.
+    pub(super) fn of(config: &Config, setup: Option<&Setup>, daemon: &Daemon) -> Result<Direct> {
+        let mut direct = Direct::default();
+        // The partner reports a router that is down.
+        if config.partner.is_some() {
+            return Ok(direct);
+        }
+        let read = |file: &SecretFile| {
+            let mut planned = setup.iter().flat_map(|setup| &setup.secrets);
+            match planned.rfind(|(path, _)| path == Path::new(&file.to_string())) {
+                Some((_, secret)) => Some(secret.clone()),
+                None => file.read(&environment).ok(),
+            }
+        };
+        let path = |name| quoted(&daemon.beside(name).display().to_string());
+        let targets = routed(config)?;
+        if let Some(url) = targets.iter().find_map(|name| webhook(config, name, read)) {
+            direct.integrations += &format!(
+                "\nslack_configs:\n  - api_url_file: {}\n    title: {}\n    title_link: ''\n    text: {}",
+                path(URL_FILE),
+                quoted(LINE),
+                quoted(ACTION)
+            );
+            direct.copies.push((URL_FILE, url));
+        }
+        if let Some(mail) = &config.mail
+            && let Some(lines) = mail_lines(mail, &targets, &path(PASSWORD_FILE))
+        {
+            direct.integrations += &format!("\nemail_configs:\n  - {}", lines.join("\n    "));
+            if let Some(password) = mail.server.password_file.as_ref().and_then(read) {
+                direct.copies.push((PASSWORD_FILE, password));
+            }
+        }
+        Ok(direct)
+    }
+
+    /// The item of `receivers`; `None` if Alertmanager can reach no target.
+    pub(super) fn receiver(&self) -> Option<String> {
+        if self.integrations.is_empty() {
+            return None;
+        }
+        Some(format!("name: {RECEIVER}{}", self.integrations))
+    }
+
+    /// The copies that the text of Alertmanager's configuration names.
+    pub(super) fn files(&self, configuration: &str, daemon: &Daemon) -> Result<Vec<File>> {
+        let mut files = Vec::new();
+        for (name, secret) in &self.copies {
+            if configuration.contains(name) {
+                let about = "with this copy, Alertmanager tells you when the router is down";
+                let path = daemon.beside(name);
+                let file = File::secret(
+                    &path,
+                    Reader::Alertmanager,
+                    about,
+                    secret.reveal(),
+                    daemon.group,
+                )?;
+                // Alertmanager 0.25 takes a line break as a part of the password.
+                files.push(file.with_text(secret.reveal().to_owned()));
+            }
+        }
+        Ok(files)
+    }
+}
+
+/// The names of the targets to which the router sends the alert.
+fn routed(config: &Config) -> Result<Vec<String>> {
+    let labels = [("alertname", "RouterDown"), ("severity", "critical")];
+    let labels = Labels::from(labels.map(|(name, value)| (name.to_owned(), value.to_owned())));
+    let routes = config::policy(config, Zone::default())?.matching_routes(&labels);
+    let targets = routes.into_iter().flat_map(|route| route.targets);
+    Ok(targets.map(|target| target.0).collect())
+}
+
+/// The URL at which a target takes a message in Slack's format.
+fn webhook(
+    config: &Config,
+    name: &str,
+    read: impl Fn(&SecretFile) -> Option<Secret>,
+) -> Option<Secret> {
+    let Some(discord) = config.discord.get(name) else {
+        return read(config.slack.get(name)?.webhook_url_file.as_ref()?);
+    };
+    let url = WebhookUrl::parse(&read(&discord.webhook_url_file)?, discord.thread_id);
+    Some(url.ok()?.for_slack_format())
+}
+
+/// The keys of an item of `email_configs`.
+fn mail_lines(mail: &Mail, targets: &[String], password_file: &str) -> Option<Vec<String>> {
+    let server = &mail.server;
+    let recipients = targets.iter().filter_map(|name| mail.to.get(name));
+    let recipients: Vec<&str> = recipients.map(String::as_str).collect();
+    // Alertmanager begins with TLS on port 465, and on no other.
+    if recipients.is_empty() || (server.tls == Tls::Tls) != (server.port() == 465) {
+        return None;
+    }
+    let host = server.host.trim_matches(['[', ']']);
+    let address = if host.contains(':') {
+        format!("[{host}]:{}", server.port())
+    } else {
+        format!("{host}:{}", server.port())
+    };
+    let mut lines = vec![
+        format!("to: {}", quoted(&recipients.join(", "))),
+        format!("from: {}", quoted(&mail.from)),
+        format!("smarthost: {}", quoted(&address)),
+        format!("require_tls: {}", server.tls == Tls::Starttls),
+        format!("headers: {{Subject: {}}}", quoted(LINE)),
+        format!("text: {}", quoted(&format!("{LINE}\n\n{ACTION}"))),
+        "html: ''".to_owned(),
+    ];
+    if let Some(username) = &server.username {
+        lines.push(format!("auth_username: {}", quoted(username)));
+        lines.push(format!("auth_password_file: {password_file}"));
+    }
+    if let Some(root) = &server.extra_root_file {
+        let root = quoted(&root.display().to_string());
+        lines.push(format!("tls_config: {{ca_file: {root}}}"));
+    }
+    Some(lines)
+}

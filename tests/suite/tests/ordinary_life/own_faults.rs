@@ -1,0 +1,102 @@
+//! The router itself has a fault, and a disk is lost during it or after it.
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::debian::NETWORK;
+
+use super::Life;
+use super::events::{Event, Fault, Host, Kind, Start};
+use super::house::{House, NEW_ADDRESS};
+use crate::actions::links;
+use crate::installed::packages;
+
+const REBOOT: Event = Event::Reboot(Start {
+    host: Host::Monitor,
+    address_after: 6,
+});
+
+fn own(kind: Kind) -> Fault {
+    let host = Host::Monitor;
+    Fault { host, kind }
+}
+
+fn lost_disk(host: Host) -> Fault {
+    let kind = Kind::NoRedundancy;
+    Fault { host, kind }
+}
+
+/// A fault of the router begins, something else happens, and a disk is lost. Then both are
+/// repaired.
+fn with_lost_disk(kind: Kind, between: &[Event], host: Host) -> Vec<Event> {
+    let mut events = vec![Event::AllTold, Event::Fail(own(kind.clone()))];
+    events.extend_from_slice(between);
+    events.push(Event::Fail(lost_disk(host)));
+    if !kind.stops_alerts() {
+        events.push(Event::AllTold);
+    }
+    events.push(Event::Repair(own(kind.clone())));
+    if kind == Kind::CardReadOnly {
+        events.push(REBOOT);
+    }
+    events.extend([Event::Repair(lost_disk(host)), Event::Pause(60)]);
+    events
+}
+
+#[test]
+#[ignore = "needs root and the packages, and takes 20 minutes"]
+fn a_bad_file_and_a_reboot_an_unreadable_secret_and_a_deleted_webhook() -> Result<()> {
+    let events = [
+        with_lost_disk(Kind::BadFile, &[Event::AllTold, REBOOT], Host::Odin),
+        with_lost_disk(Kind::UnreadableSecret, &[], Host::Pi),
+        with_lost_disk(Kind::WebhookDeleted, &[Event::AllTold], Host::Odin),
+    ];
+    let mut life = Life::begin("trixie", packages("amd64")?)?;
+    life.live(&events.concat())?;
+    let said = life.house.check()?;
+    ensure!(!said.contains("old webhook"), "{said}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root and the packages, and takes 30 minutes"]
+fn a_full_card_and_a_read_only_one() -> Result<()> {
+    // After ten minutes the router also sees that Prometheus stores nothing.
+    let events = [
+        with_lost_disk(Kind::CardFull, &[Event::Pause(12 * 60)], Host::Odin),
+        with_lost_disk(Kind::CardReadOnly, &[], Host::Pi),
+    ];
+    let house = House::boot("trixie", &packages("amd64")?)?;
+    house.add_card()?;
+    Life::move_into(house)?.live(&events.concat())
+}
+
+#[test]
+#[ignore = "needs root and the packages, and takes 20 minutes"]
+fn a_stopped_router_and_a_rebuilt_monitoring_host() -> Result<()> {
+    let mut events = with_lost_disk(Kind::RouterStopped, &[], Host::Odin);
+    events.extend([
+        Event::Pause(120),
+        Event::Rebuild,
+        Event::Fail(lost_disk(Host::Pi)),
+    ]);
+    // Its Alertmanager is the oldest one.
+    let mut life = Life::begin("bookworm", packages("amd64")?)?;
+    life.live(&events)?;
+    let said = life.house.check()?;
+    ensure!(!said.contains("gjallarhorn-router setup"), "{said}");
+    let messages = life.house.phone.discord.messages();
+    let lost = messages
+        .iter()
+        .rfind(|one| one.rang() && one.content().contains("pi-2: pool tank"));
+    let links = links(lost.context("no message")?);
+    let link = links.first().context("no button")?;
+    ensure!(
+        link.contains(&format!("//{NETWORK}.{NEW_ADDRESS}:")),
+        "{link}"
+    );
+    let page = life
+        .house
+        .host(Host::Odin)
+        .shell(&format!("curl --fail --silent '{link}'"))?;
+    ensure!(page.contains("pool tank"), "{page}");
+    Ok(())
+}

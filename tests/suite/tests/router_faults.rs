@@ -1,0 +1,217 @@
+//! The router's file, a secret or its disk has a fault. It says so, and goes on delivering.
+
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the test edits the router's files"
+)]
+
+use std::fs;
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::chain::{Router, Wiring};
+use gjallarhorn_rig::discord::{Limits, Message, Peer};
+use gjallarhorn_rig::http;
+use gjallarhorn_rig::place::free_port;
+use gjallarhorn_rig::smtp::Scripted;
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
+
+use crate::actions::webhook;
+
+struct Scene {
+    phone: Peer,
+    mail: Scripted,
+    router: Router,
+}
+
+impl Scene {
+    fn prepare(own_disk: Option<&'static str>) -> Result<Scene> {
+        let phone = Peer::start(Limits::documented())?;
+        let mail = Scripted::start()?;
+        let wiring = Wiring {
+            settle: "0s",
+            mail: Some((mail.port(), None)),
+            own_disk,
+            ..Wiring::default()
+        };
+        let router = Router::prepare(&wiring.to_discord(&phone))?;
+        Ok(Scene {
+            phone,
+            mail,
+            router,
+        })
+    }
+
+    fn start() -> Result<Scene> {
+        let mut scene = Scene::prepare(None)?;
+        scene.router.start()?;
+        Ok(scene)
+    }
+
+    fn edit(&self, from: &str, to: &str) -> Result<()> {
+        let text = fs::read_to_string(self.router.config())?;
+        ensure!(text.contains(from), "no {from} in {text}");
+        Ok(fs::write(self.router.config(), text.replace(from, to))?)
+    }
+
+    /// What a command says if it fails.
+    fn failure(&self, verb: &str) -> Result<String> {
+        let failed = self.router.program(verb)?.run(DEFAULT_TIMEOUT).err();
+        Ok(format!(
+            "{:#}",
+            failed.with_context(|| format!("{verb} did not fail"))?
+        ))
+    }
+
+    fn run(&self, verb: &str) -> Result<String> {
+        self.router.program(verb)?.run(DEFAULT_TIMEOUT)
+    }
+
+    fn shows(&self, mark: char, text: &str) -> Result<Message> {
+        let is_it = |message: &Message| {
+            message.content().starts_with(mark) && message.content().contains(text)
+        };
+        self.phone
+            .wait_for_message(text, DEFAULT_TIMEOUT, is_it)
+            .with_context(|| self.router.log())
+    }
+
+    fn mails(&self, text: &str) -> Result<String> {
+        let find = || {
+            self.mail
+                .mailbox()
+                .iter()
+                .map(|mail| mail.header("To").unwrap_or_default() + &mail.everything())
+                .find(|mail| mail.contains(text))
+        };
+        until(text, DEFAULT_TIMEOUT, find).with_context(|| self.router.log())
+    }
+
+    fn lose_disk(&self) -> Result<()> {
+        self.router.post(webhook().to_string().as_bytes()).map(drop)
+    }
+}
+
+#[test]
+fn commands_fail_until_a_reload_has_applied_the_whole_file() -> Result<()> {
+    let mut scene = Scene::start()?;
+    scene.edit("listen:", "# A comment changes nothing.\nlisten:")?;
+    scene.run("status")?;
+    scene.edit("you@example.org", "new@example.org")?;
+    let port = free_port()?;
+    scene.edit(&format!(":{}", scene.router.port), &format!(":{port}"))?;
+    for verb in ["check", "send-test", "status"] {
+        let said = scene.failure(verb)?;
+        ensure!(
+            said.contains("has another configuration than the file"),
+            "{verb}: {said}"
+        );
+    }
+    ensure!(scene.phone.messages().is_empty());
+    scene.run("reload")?;
+    scene.run("status")?;
+    ensure!(
+        http::get(&scene.router.url("/")).is_err(),
+        "the old port is open"
+    );
+    scene.router.port = port;
+    scene.lose_disk()?;
+    ensure!(scene.mails("pool tank")?.contains("new@example.org"));
+    Ok(())
+}
+
+#[test]
+fn a_bad_file_rings_at_a_reload_and_the_last_good_one_runs_after_a_restart() -> Result<()> {
+    let mut scene = Scene::start()?;
+    scene.edit("timing:", "# planted-in-a-comment\ntiming:")?;
+    scene.run("reload")?;
+    let (good, bad) = (
+        "    allow_http_loopback:",
+        "    mention: planted-by-mistake\n    allow_http_loopback:",
+    );
+    scene.edit(good, bad)?;
+    let said = scene.failure("reload")?;
+    ensure!(said.contains("did you mean `mentions`?"), "{said}");
+    ensure!(
+        scene
+            .shows('🔴', "refused its new configuration (line 8)")?
+            .rang()
+    );
+
+    scene.router.kill()?;
+    scene.router.start()?;
+    scene.shows('🔴', "the last good one runs")?;
+    scene.lose_disk()?;
+    scene.shows('🔴', "pool tank")?;
+    ensure!(scene.failure("check")?.contains("did you mean `mentions`?"));
+    for entry in fs::read_dir(scene.router.state())? {
+        let path = entry?.path();
+        let content = fs::read(&path)?;
+        ensure!(
+            !String::from_utf8_lossy(&content).contains("planted"),
+            "{}",
+            path.display()
+        );
+    }
+
+    scene.edit(bad, good)?;
+    scene.run("reload")?;
+    scene.shows('✅', "runs with its configuration").map(drop)
+}
+
+#[test]
+fn a_new_installation_refuses_a_bad_file_and_a_missing_secret() -> Result<()> {
+    let scene = Scene::prepare(None)?;
+    scene.edit("/webhook\n", "/missing\n")?;
+    ensure!(scene.failure("serve")?.contains("/missing"));
+    scene.edit("timing:", "timeing:")?;
+    ensure!(scene.failure("serve")?.contains("did you mean `timing`?"));
+    Ok(())
+}
+
+#[test]
+fn without_one_secret_the_other_targets_get_the_alerts_and_it_follows_once_it_is_back() -> Result<()>
+{
+    let mut scene = Scene::start()?;
+    scene.router.kill()?;
+    let secret = scene.router.config().with_file_name("webhook");
+    fs::remove_file(&secret)?;
+    scene.router.start()?;
+    scene.mails("cannot use a secret")?;
+    scene.lose_disk()?;
+    scene.mails("pool tank")?;
+    ensure!(
+        scene
+            .failure("status")?
+            .contains("could not read one of its secrets")
+    );
+    fs::write(secret, scene.phone.url())?;
+    scene.run("reload")?;
+    scene.mails("runs with its configuration")?;
+    until("the alert that has waited", DEFAULT_TIMEOUT, || {
+        scene
+            .phone
+            .messages()
+            .into_iter()
+            .find(|one| one.everything().contains("pool tank"))
+    })
+    .with_context(|| scene.router.log())
+    .map(drop)
+}
+
+#[test]
+#[ignore = "needs root"]
+fn a_full_disk_rings_with_the_name_of_its_host_and_check_says_so() -> Result<()> {
+    let mut scene = Scene::prepare(Some("size=4m"))?;
+    scene.router.start()?;
+    scene.router.on_disk("cat /dev/zero >$1/large || true")?;
+    let host = fs::read_to_string("/proc/sys/kernel/hostname")?;
+    let host = host.trim().split('.').next().unwrap_or_default();
+    ensure!(scene.shows('🔴', &format!("{host}: disk is full"))?.rang());
+    let said = scene.failure("check")?;
+    ensure!(
+        said.contains(" is full") && !said.contains("is writable"),
+        "{said}"
+    );
+    scene.router.on_disk("rm $1/large")?;
+    scene.shows('✅', "can be written again").map(drop)
+}
