@@ -21,7 +21,7 @@ pub(crate) fn send(to: &Alertmanager, name: &str) -> Result<()> {
     post(to, &alert)
 }
 
-fn post(to: &Alertmanager, alert: &Value) -> Result<()> {
+pub(crate) fn post(to: &Alertmanager, alert: &Value) -> Result<()> {
     let url = format!("http://127.0.0.1:{}/api/v2/alerts", to.port);
     let reply = http::post(
         &url,

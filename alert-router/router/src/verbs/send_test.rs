@@ -12,6 +12,7 @@ use gjallarhorn_service::runtime;
 use serde_json::json;
 
 use super::cli::Options;
+use super::running::Verdict;
 use super::{FAILED, WRONG, complain, print, read, running, serve};
 use crate::config::Config;
 use crate::secrets::Credentials;
@@ -39,12 +40,16 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
         return FAILED.into();
     }
     // The tests are sent as the file says, and alerts as the running router was told.
-    if let Some(mistake) = running::compare(options).mistake() {
+    let verdict = running::compare(options);
+    if let Some(mistake) = verdict.mistake() {
         print(&format!("Nothing was sent: {mistake}\n"));
         return FAILED.into();
     }
     match runtime::block_on(async { send(&config, targets).await }) {
         Ok(0) => {
+            if verdict == Verdict::Unknown {
+                print("No running router has answered, so this has tested only the file.\n");
+            }
             print(QUESTION);
             let has_reactions = source.content().is_ok_and(|file| file.newer.reactions);
             if has_reactions && let Err(error) = runtime::block_on(try_reactions(&config, targets))

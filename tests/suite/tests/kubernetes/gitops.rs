@@ -219,7 +219,11 @@ impl Cluster {
     fn survive_bad_commits(&self, lost: &Message) -> Result<()> {
         self.break_and_revert(WRONG_IMAGE, "ImagePull", "disk-gone")?;
         self.is_open(lost)?;
-        self.break_and_revert(BAD_CONFIGURATION, "CrashLoopBackOff", "disk-gone")?;
+        self.edit(BAD_CONFIGURATION)?;
+        self.message("🔴 odin: alert router cannot use its configuration")?;
+        self.commit("git revert --no-commit HEAD")?;
+        self.message("✅ odin: alert router runs with its configuration")?;
+        self.wait_for_router("")?;
         self.is_open(lost)?;
         // This fault begins while no router runs.
         self.break_and_revert(MISSING_SECRET, "ContainerCreating", "exhausted")?;

@@ -172,7 +172,7 @@ fn relabelled_alerts_a_null_receiver_and_debians_job_are_judged_rightly() -> Res
     let said = home.says(
         SETUP,
         0,
-        &["4/5 delivered to phone", "`null` sends nothing"],
+        &["4/5 delivered to phone", "name: without-router"],
     )?;
     home.until("gjallarhorn-router check; true", |said| said.contains(node))?;
     ensure!(!said.contains("your receiver too"));
@@ -234,10 +234,11 @@ fn each_shape(suite: &str) -> Result<()> {
         let receivers = if has_default {
             "default,gjallarhorn"
         } else {
-            "gjallarhorn"
+            "without-router,gjallarhorn"
         };
-        ensure!(shape.routed("alertname=RouterDown rules=gjallarhorn")? == receivers);
-        ensure!(said.contains("`default` sends nothing") != has_default);
+        ensure!(
+            shape.routed("alertname=RouterDown severity=critical rules=gjallarhorn")? == receivers
+        );
         let muted = format!(
             "curl -sf 'http://127.0.0.1:{}/api/v2/alerts?filter=rules=gjallarhorn&active=false'",
             shape.alertmanager

@@ -35,6 +35,70 @@ fn hosts_and_settings_are_changed_later() -> Result<()> {
     a_failed_reload_is_named(&home)
 }
 
+#[test]
+#[ignore = "needs root and `make package`"]
+fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()> {
+    const CHECK: &str = "gjallarhorn-router check; true";
+    const SETUP: &str = "gjallarhorn-router setup --yes";
+    let home = follow_the_readme("trixie")?;
+    // An upgrade has replaced Alertmanager's file, and DHCP has given another address.
+    home.first().shell(&format!(
+        "cd /etc/prometheus; cp alertmanager.yml.dpkg-dist alertmanager.yml
+        systemctl reload prometheus-alertmanager; sed -i /127.0.0.1/d gjallarhorn/hosts.yml
+        ip address del {NETWORK}.2/24 dev eth0; ip address add {NETWORK}.9/24 dev eth0; ip route replace default via {NETWORK}.1"
+    ))?;
+    let said = home.until(CHECK, |said| said.contains("does not watch itself"))?;
+    ensure!(
+        said.contains("no alert is sent to this router. Run:\n    sudo gjallarhorn-router setup\n")
+            && said.contains("no longer has the address in `external_url`")
+            && !said.contains("webhook_configs"),
+        "{said}"
+    );
+    home.says(
+        SETUP,
+        0,
+        &[
+            "4/5 delivered to phone",
+            &format!("http://{NETWORK}.9:19193/wall"),
+        ],
+    )?;
+    home.until(SCRAPED, |up| up.matches("=> 1").count() == 4)?;
+
+    let new = home.discord.add_webhook(true);
+    home.first()
+        .shell(&format!("echo {new} >/etc/gjallarhorn/discord-url"))?;
+    home.says(CHECK, 0, &["Alertmanager has an old webhook"])?;
+    home.says(
+        &format!("{SETUP} --remove pi-1"),
+        0,
+        &["No longer monitored: pi-1"],
+    )?;
+    home.first()
+        .shell("echo 'old_metric_labels: true' >>/etc/gjallarhorn/router.yaml")?;
+    home.says(
+        SETUP,
+        0,
+        &[
+            "does not use its file as it is now",
+            "was restarted and answers",
+        ],
+    )?;
+    home.until(SCRAPED, |up| up.matches("=> 1").count() == 3)?;
+    let said = home.says("gjallarhorn-router check", 0, &[])?;
+    ensure!(!said.contains("gjallarhorn-router setup"), "{said}");
+
+    home.first().shell("sed -i 's/odin:19134/x/; s/pi-2:19134/odin:19134/; s/\"x\"/\"pi-2:19134\"/' /etc/prometheus/gjallarhorn/hosts.yml")?;
+    let said = home.until(CHECK, |said| said.contains("setup odin=ADDRESS"))?;
+    ensure!(!said.contains("static_configs"), "{said}");
+    home.says(
+        "gjallarhorn-router setup --undo --yes",
+        0,
+        &["The setup is undone"],
+    )?;
+    home.says("ls /etc/prometheus | grep gjallarhorn", 1, &[])
+        .map(drop)
+}
+
 /// For some seconds after a reload, Prometheus knows no Alertmanager. Here the test alert ends in
 /// those seconds.
 #[test]

@@ -325,6 +325,7 @@ impl History {
                 }
                 // It began and ended in a maintenance.
                 _ if self.was_held(fault, *period) => {}
+                _ if self.keeps_returning(fault, *period) => {}
                 _ => untold.push(format!(
                     "untold: {since} {fault:?}, due at {}; Discord and mail: {told:?}",
                     self.clock(due)
@@ -332,6 +333,18 @@ impl History {
             }
         }
         (untold, waits)
+    }
+
+    /// The third warning about the same thing only changes the message of the second.
+    fn keeps_returning(&self, fault: &Fault, lasted: Period) -> bool {
+        let faults = self.faults.iter();
+        let earlier = faults.filter(|(other, period)| other == fault && period.from < lasted.from);
+        let is_warning = match fault.kind {
+            Kind::Degraded | Kind::Drained | Kind::Crashing | Kind::AtLimit => true,
+            Kind::Off => !fault.host.has_pool(),
+            _ => false,
+        };
+        is_warning && earlier.count() >= 2
     }
 
     fn was_held(&self, fault: &Fault, lasted: Period) -> bool {

@@ -90,7 +90,7 @@ fn unreadable(user: &ServiceUser, files: &[PathBuf], web_config: Option<&Path>) 
         let path = file.display();
         if let Some(folder) = user.hides(file) {
             let what = format!(
-                "the service cannot start, because systemd hides {folder} from it. Move {path} to /etc/gjallarhorn"
+                "the service cannot use this file, because systemd hides {folder} from it. Move {path} to /etc/gjallarhorn"
             );
             return Some(Finding::new(what, ""));
         }
@@ -103,10 +103,7 @@ fn unreadable(user: &ServiceUser, files: &[PathBuf], web_config: Option<&Path>) 
             .filter(|folder| folder.is_dir())
             .last()
             .map_or((path, "g+r"), |folder| (folder.display(), "g+x"));
-        let what = format!(
-            "the service cannot start, because its user {name} cannot read {}:",
-            file.display()
-        );
+        let what = format!("the service's user {name} cannot read {}:", file.display());
         Some(Finding::new(
             what,
             format!("sudo chgrp {group} {path} && sudo chmod {mode} {path}"),
@@ -115,7 +112,7 @@ fn unreadable(user: &ServiceUser, files: &[PathBuf], web_config: Option<&Path>) 
     let web = WebConfig::find(web_config).err().map(|failure| {
         Finding::new(
             format!(
-                "the service cannot start as its user {name}: {}",
+                "the service cannot use its files as its user {name}: {}",
                 chain(&failure)
             ),
             "",

@@ -300,6 +300,19 @@ mod tests {
     use crate::verbs::pods::QUORUM;
 
     #[test]
+    fn an_exporter_that_refuses_prometheus_is_not_called_stopped() {
+        let labels = json!({"job": JOB, "instance": "odin"});
+        let error = "server returned HTTP status 403 Forbidden";
+        let target =
+            from_value(json!({"labels": labels, "health": "down", "lastError": error})).unwrap();
+        let text = down(&[&target])[0].text("");
+        assert!(
+            text.contains("`allow-from`") && !text.contains("systemctl status"),
+            "{text}"
+        );
+    }
+
+    #[test]
     fn the_exporters_of_one_host_are_told_apart() {
         let mut prometheus = Prometheus::default();
         for (job, instance, health) in [

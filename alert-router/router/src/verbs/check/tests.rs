@@ -201,3 +201,16 @@ fn the_shipped_rules_are_good_but_not_without_their_records_or_evidence() {
         "{old:?}"
     );
 }
+
+#[test]
+fn an_error_that_all_rules_have_is_printed_once() {
+    let rule =
+        |name| json!({"name": name, "health": "err", "lastError": "no space left on device"});
+    let group = serde_json::from_value(json!({"rules": [rule("A"), rule("B")]})).unwrap();
+    let findings = super::rules::judge(&[group]);
+    let text: String = findings.iter().map(|finding| finding.text("")).collect();
+    assert!(
+        text.contains("the rules A, B fail") && text.matches("no space").count() == 1,
+        "{text}"
+    );
+}
