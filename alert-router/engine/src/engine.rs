@@ -490,8 +490,8 @@ impl Engine {
             .is_some_and(|sender| sender.ended.is_over(alert))
     }
 
-    /// Whether an alert of a sender ended behind a silence. Alertmanager then sends no webhook about
-    /// its return, because it believes that the router still has it.
+    /// Whether an alert of a sender ended behind a silence. Alertmanager then sends no webhook
+    /// about its return, because it believes that the router still has it.
     pub fn ended_unsent(&self, source: &str, alert: &Alert) -> bool {
         self.state
             .senders

@@ -116,6 +116,8 @@ pub struct Workers {
     pub credentials: Credentials,
     /// Rate limits that were announced to an earlier process.
     pub rate_limits: Vec<StoredRateLimit>,
+    /// The targets that get no worker. Their notifications wait.
+    pub(crate) left_out: Vec<String>,
     draw: Option<Draw>,
     events: EventSender,
     stop: watch::Sender<bool>,
@@ -136,6 +138,7 @@ impl Workers {
             shared,
             credentials,
             rate_limits,
+            left_out: Vec::new(),
             draw: None,
             events,
             stop,
@@ -151,6 +154,9 @@ impl Workers {
     /// Starts the worker of the target `name`.
     pub fn start(&mut self, name: &str, transport: impl Transport) {
         self.shared.metrics.expect_target(name);
+        if self.left_out.iter().any(|other| other == name) {
+            return;
+        }
         let target = TargetName(name.to_owned());
         let (shared, events) = (self.shared.clone(), self.events.clone());
         let draw = self.draw.clone().filter(|_| transport.shows_graphs());

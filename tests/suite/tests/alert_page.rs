@@ -47,6 +47,29 @@ fn press(url: &str, page: &str, button: &str) -> Result<Reply> {
     http::post(url, &[], format!("seen={seen}&do={button}").as_bytes())
 }
 
+/// The hours that each silence in force lasts.
+fn hours(url: &str) -> Result<Vec<i64>> {
+    let all: Vec<Value> = serde_json::from_slice(&http::get(url)?.body)?;
+    let second = |silence: &Value, key: &str| {
+        anyhow::Ok(
+            silence[key]
+                .as_str()
+                .unwrap_or_default()
+                .parse::<jiff::Timestamp>()?
+                .as_second(),
+        )
+    };
+    let hours = |silence: &Value| {
+        Ok::<_, anyhow::Error>(
+            (second(silence, "endsAt")? - second(silence, "startsAt")? + 1800) / 3600,
+        )
+    };
+    all.iter()
+        .filter(|silence| silence["status"]["state"] != "expired")
+        .map(hours)
+        .collect()
+}
+
 #[test]
 #[ignore = "needs Alertmanager"]
 fn a_person_silences_an_alert_for_a_week_and_undoes_it() -> Result<()> {
@@ -75,28 +98,7 @@ fn a_person_silences_an_alert_for_a_week_and_undoes_it() -> Result<()> {
         .1
         .replace("http://router.lan", &wired.router.url(""));
     let page = || Ok::<_, anyhow::Error>(http::get(&link)?.text());
-    // The hours that each silence in force lasts.
-    let hours = || -> Result<Vec<i64>> {
-        let all: Vec<Value> = serde_json::from_slice(&http::get(&api("silences"))?.body)?;
-        let second = |silence: &Value, key: &str| {
-            anyhow::Ok(
-                silence[key]
-                    .as_str()
-                    .unwrap_or_default()
-                    .parse::<jiff::Timestamp>()?
-                    .as_second(),
-            )
-        };
-        let hours = |silence: &Value| {
-            Ok::<_, anyhow::Error>(
-                (second(silence, "endsAt")? - second(silence, "startsAt")? + 1800) / 3600,
-            )
-        };
-        all.iter()
-            .filter(|silence| silence["status"]["state"] != "expired")
-            .map(hours)
-            .collect()
-    };
+    let hours = || hours(&api("silences"));
 
     // An alert that joins after the page was opened has not been seen.
     let opened = page()?;

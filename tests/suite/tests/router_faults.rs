@@ -176,7 +176,7 @@ fn without_one_secret_the_other_targets_get_the_alerts_and_it_follows_once_it_is
     let secret = scene.router.config().with_file_name("webhook");
     fs::remove_file(&secret)?;
     scene.router.start()?;
-    scene.mails("cannot use a secret")?;
+    scene.mails("cannot read the secret of phone")?;
     scene.lose_disk()?;
     scene.mails("pool tank")?;
     ensure!(
@@ -184,6 +184,7 @@ fn without_one_secret_the_other_targets_get_the_alerts_and_it_follows_once_it_is
             .failure("status")?
             .contains("could not read one of its secrets")
     );
+    ensure!(scene.mail.mailbox().len() == 2, "one cause has rung twice");
     fs::write(secret, scene.phone.url())?;
     scene.run("reload")?;
     scene.mails("runs with its configuration")?;
@@ -196,6 +197,34 @@ fn without_one_secret_the_other_targets_get_the_alerts_and_it_follows_once_it_is
     })
     .with_context(|| scene.router.log())
     .map(drop)
+}
+
+#[test]
+fn without_its_token_or_with_a_bad_web_file_it_rings_and_lets_nobody_in() -> Result<()> {
+    let mut scene = Scene::start()?;
+    scene.router.kill()?;
+    fs::remove_file(scene.router.token_file())?;
+    scene.router.start()?;
+    scene.shows('🔴', "cannot use a secret")?;
+    let body = webhook().to_string();
+    ensure!(http::post(&scene.router.url("/v1/alertmanager"), &[], body.as_bytes())?.status == 401);
+
+    let mut scene = Scene::start()?;
+    scene.router.kill()?;
+    let web = scene.router.config().with_file_name("web.yaml");
+    fs::write(&web, "basic_auth_user: {}")?;
+    let _router = scene
+        .router
+        .program("serve")?
+        .arg("--web.config.file")
+        .arg(web)
+        .start()?;
+    scene.shows('🔴', "or web.yaml")?;
+    ensure!(
+        http::get(&scene.router.url("/")).is_err(),
+        "it serves without its users"
+    );
+    Ok(())
 }
 
 #[test]

@@ -116,7 +116,7 @@ impl GroupUpdate<'_, '_> {
                 .is_some()
         };
         let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));
-        let all_held = !group.stale && new.iter().all(|one| quiet.contains(one) || is_held(&one));
+        let all_held = !group.stale && new.iter().all(|one| quiet.contains(one) || is_held(one));
         (group.open, group.stale) = (true, false);
         group.last_ending = None;
         // An episode also continues if a target was not sent all of it.

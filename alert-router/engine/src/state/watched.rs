@@ -78,7 +78,8 @@ impl State {
             && group.is_some_and(|group| group.takes_reactions() && !group.is_notice())
     }
 
-    /// The messages that take reactions. Those to which a person is most likely to react come first.
+    /// The messages that take reactions. Those to which a person is most likely to react come
+    /// first.
     pub(crate) fn open_messages(&self, target: &TargetName, most: usize) -> Vec<OpenMessage> {
         if !self.reaction_targets.contains(target) {
             return Vec::new();

@@ -12,7 +12,7 @@ use tokio::task::JoinSet;
 use tracing::warn;
 
 use super::running::Running;
-use super::settings::Settings;
+use super::settings::{Settings, without_secret};
 use super::{
     SHUTDOWN_TIMEOUT, chain, compare, heartbeat, metrics_page, own_disk, reactions, reload,
     scrapes, weekly,
@@ -198,6 +198,8 @@ fn workers(
     let rate_limits = shared.rate_limits().clone();
     let credentials = settings.credentials.clone();
     let mut workers = Workers::new(shared.clone(), events.clone(), credentials, rate_limits);
+    // Each attempt would fail, and that would ring once more for the same cause.
+    workers.left_out = without_secret(config, &settings.credentials);
     workers.draw_with(graphs.map(Graphs::for_messages));
     let webhooks = discord::start(&config.discord, &mut workers)?;
     let other_kinds = Config {

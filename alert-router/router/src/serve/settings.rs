@@ -17,6 +17,7 @@ use tracing::{error, warn};
 use super::reload::{Content, Source};
 use super::sockets::Sockets;
 use super::{boot, last_good};
+use crate::config::Config;
 use crate::installation::machine;
 use crate::secrets::Credentials;
 
@@ -119,20 +120,16 @@ impl Loader {
         let mut certificates = config.certificate_files();
         certificates.retain(|path| is_certificate(path));
         let credentials = Credentials::read_available(&config.secret_files(), &certificates);
-        let has_secrets = |name: &str| {
-            let files = config.secret_files_of(name);
-            files
-                .iter()
-                .all(|file| credentials.secrets.get(file).is_some())
-        };
+        let unusable = without_secret(config, &credentials);
         // A router that ends is at least reported by Alertmanager, or by its heartbeat.
         ensure!(
-            config.remote_targets().any(|(name, _)| has_secrets(name)),
+            unusable.len() < config.remote_targets().count(),
             "no target can be used"
         );
         let web_config = WebConfig::find(self.web_file.as_deref());
         Ok(Settings {
             is_closed: web_config.is_err(),
+            fault: Some(incomplete(&unusable)),
             ..Settings::new(content, credentials, web_config.ok().flatten())?
         })
     }
@@ -141,26 +138,23 @@ impl Loader {
     /// last good file.
     fn fall_back(&self, file: Option<Content>, why: &anyhow::Error) -> Option<(Settings, Sockets)> {
         let last = last_good::load(&self.source);
-        let attempt = |settings: Result<Settings>, fault: Fault| {
-            let (settings, sockets) = settings.and_then(bound).ok()?;
-            let fault = Some(fault);
-            Some((Settings { fault, ..settings }, sockets))
-        };
+        let attempt = |settings: Result<Settings>| settings.and_then(bound).ok();
         // Without a target, nobody would hear of the fault.
         if let Some(last) = &last
             && last.config.remote_targets().next().is_some()
-            && let Some(started) = attempt(self.whole(last.clone()), not_started(why))
+            && let Some((mut settings, sockets)) = attempt(self.whole(last.clone()))
         {
-            return Some(started);
+            settings.fault = Some(not_started(why));
+            return Some((settings, sockets));
         }
         // A person watches the first start, and sees its error.
         if let Some(file) = file
             && file.config.state_dir.join("journal.db").exists()
-            && let Some(started) = attempt(self.partial(file), incomplete())
+            && let Some(started) = attempt(self.partial(file))
         {
             return Some(started);
         }
-        attempt(self.partial(last?), incomplete())
+        attempt(self.partial(last?))
     }
 }
 
@@ -171,8 +165,8 @@ impl Settings {
         web_config: Option<WebConfig>,
     ) -> Result<Settings> {
         content.warnings.iter().for_each(|one| warn!("{one}"));
-        // This is not fatal: without the directory alerts are delivered from memory, and the journal
-        // reports the error.
+        // This is not fatal: without the directory alerts are delivered from memory, and the
+        // journal reports the error.
         let _ = std::fs::create_dir_all(&content.config.state_dir);
         Ok(Settings {
             policy: boot::policy(&content.config)?,
@@ -183,6 +177,18 @@ impl Settings {
             is_closed: false,
         })
     }
+}
+
+/// The targets of which a secret was not read.
+pub(super) fn without_secret(config: &Config, credentials: &Credentials) -> Vec<String> {
+    let lacks_secret = |name: &&str| {
+        let files = config.secret_files_of(name);
+        files
+            .iter()
+            .any(|file| credentials.secrets.get(file).is_none())
+    };
+    let names = config.remote_targets().map(|(name, _)| name);
+    names.filter(lacks_secret).map(str::to_owned).collect()
 }
 
 fn bound(settings: Settings) -> Result<(Settings, Sockets)> {
@@ -226,9 +232,18 @@ fn not_started(why: &anyhow::Error) -> Fault {
     )
 }
 
-fn incomplete() -> Fault {
+/// `unusable` are the targets without their secret.
+fn incomplete(unusable: &[String]) -> Fault {
+    let summary = match unusable {
+        [] => "alert router cannot use a secret, a certificate or web.yaml. Alerts may be missing"
+            .to_owned(),
+        names => format!(
+            "alert router cannot read the secret of {}, no alert goes there",
+            names.join(", ")
+        ),
+    };
     fault(
-        "alert router cannot use a secret, a certificate or web.yaml. Alerts may be missing",
+        &summary,
         "It runs without what it cannot use. Alerts for a target that lacks its secret wait.",
     )
 }

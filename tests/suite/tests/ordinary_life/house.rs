@@ -257,7 +257,7 @@ impl House {
                 format!("echo '{OTHER_RULES}' >/etc/prometheus/other-rules.yaml; {rules}")
             }
             Kind::BadFile if is_on => format!(
-                "sed -i.good '/webhook_url_file/a\\    mention: 1' {ROUTER_FILE}; ! {RELOAD}"
+                "sed -i.good '/^ *webhook_url_file/a\\    mention: 1' {ROUTER_FILE}; ! {RELOAD}"
             ),
             Kind::BadFile => format!("mv {ROUTER_FILE}.good {ROUTER_FILE}; {RELOAD}"),
             Kind::UnreadableSecret if is_on => {

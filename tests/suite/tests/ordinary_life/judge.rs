@@ -71,7 +71,7 @@ impl Fault {
             Kind::Crashing => &["kubelite", "API server"],
             Kind::AtLimit => &["memory"],
             Kind::BadFile => &["configuration"],
-            Kind::UnreadableSecret => &["a secret", "configuration"],
+            Kind::UnreadableSecret => &["the secret of", "configuration"],
             Kind::WebhookDeleted => return text.contains("phone"),
             Kind::CardFull => &["disk is full", "disk of the alert router"],
             Kind::CardReadOnly => &["disk is read-only", "disk of the alert router"],

@@ -183,8 +183,8 @@ impl<'a> Configuration<'a> {
         yaml::tree(self.file.text()).is_ok_and(|tree| reports_router(&tree["route"]))
     }
 
-    /// Sends RouterDown straight to the targets, unless it goes to a receiver of the person. Returns
-    /// the copies of their secrets.
+    /// Sends RouterDown straight to the targets, unless it goes to a receiver of the person.
+    /// Returns the copies of their secrets.
     pub(super) fn report_router(&mut self, direct: &Direct, record: &Record) -> Result<Vec<File>> {
         let name = router_down::RECEIVER;
         let route = format!(

@@ -145,23 +145,8 @@ impl Run<'_> {
             boot::drop_in(self.alertmanager)?,
         ]);
 
-        for file in [&routing.file, &scraping.file]
-            .into_iter()
-            .filter(|file| file.old.is_some() && file.is_needed())
-        {
-            ensure!(
-                apply::has_tool(&file.check[0]),
-                "{} is needed to check {}. Install it",
-                file.check[0],
-                file.path.display()
-            );
-            apply::check(file, &file.path).with_context(|| {
-                format!(
-                    "{} has a mistake already. Correct it first",
-                    file.path.display()
-                )
-            })?;
-        }
+        check_as_it_is(&routing.file)?;
+        check_as_it_is(&scraping.file)?;
         files.extend(rules);
         files.extend([test_alert::leftover()?, routing.file, scraping.file]);
         files.extend(grafana::files(
@@ -315,6 +300,25 @@ impl Run<'_> {
         print(&report::next_steps(self.new));
         Ok(())
     }
+}
+
+/// Refuses to change a file that its server's tool does not accept now.
+fn check_as_it_is(file: &File) -> Result<()> {
+    if file.old.is_none() || !file.is_needed() {
+        return Ok(());
+    }
+    ensure!(
+        apply::has_tool(&file.check[0]),
+        "{} is needed to check {}. Install it",
+        file.check[0],
+        file.path.display()
+    );
+    apply::check(file, &file.path).with_context(|| {
+        format!(
+            "{} has a mistake already. Correct it first",
+            file.path.display()
+        )
+    })
 }
 
 /// What the exporter of this machine still needs, in the words of its own `setup`; `None` if
