@@ -44,7 +44,7 @@ fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()
     // An upgrade has replaced Alertmanager's file, and DHCP has given another address.
     home.first().shell(&format!(
         "cd /etc/prometheus; cp alertmanager.yml.dpkg-dist alertmanager.yml
-        systemctl reload prometheus-alertmanager; sed -i /127.0.0.1/d gjallarhorn/hosts.yml
+        systemctl restart prometheus-alertmanager; sed -i /127.0.0.1/d gjallarhorn/hosts.yml
         ip address del {NETWORK}.2/24 dev eth0; ip address add {NETWORK}.9/24 dev eth0; ip route replace default via {NETWORK}.1"
     ))?;
     let said = home.until(CHECK, |said| said.contains("does not watch itself"))?;
@@ -95,7 +95,7 @@ fn check_advises_setup_for_what_has_changed_and_setup_corrects_it() -> Result<()
         0,
         &["The setup is undone"],
     )?;
-    home.says("ls /etc/prometheus | grep gjallarhorn", 1, &[])
+    home.says("ls /etc/prometheus | grep gjallarhorn-", 1, &[])
         .map(drop)
 }
 

@@ -6,7 +6,6 @@ use gjallarhorn_rig::debian::NETWORK;
 use super::Life;
 use super::events::{Event, Fault, Host, Kind, Start};
 use super::house::{House, NEW_ADDRESS};
-use crate::actions::links;
 use crate::installed::packages;
 
 const REBOOT: Event = Event::Reboot(Start {
@@ -87,12 +86,12 @@ fn a_stopped_router_and_a_rebuilt_monitoring_host() -> Result<()> {
     let lost = messages
         .iter()
         .rfind(|one| one.rang() && one.content().contains("pi-2: pool tank"));
-    let links = links(lost.context("no message")?);
-    let link = links.first().context("no button")?;
-    ensure!(
-        link.contains(&format!("//{NETWORK}.{NEW_ADDRESS}:")),
-        "{link}"
-    );
+    let body = lost.context("no message")?.versions[0].body.to_string();
+    let button = format!("http://{NETWORK}.{NEW_ADDRESS}:19193/act/");
+    let link = body
+        .split(['"', '(', ')'])
+        .find(|part| part.starts_with(&button));
+    let link = link.with_context(|| format!("no button leads to the new address: {body}"))?;
     let page = life
         .house
         .host(Host::Odin)
