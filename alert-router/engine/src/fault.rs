@@ -39,10 +39,7 @@ impl Part {
                 "RouterJournalDown|RouterJournalNotOpened|AlertmanagerNotSending",
                 Vec::new(),
             ),
-            rule(
-                "HostDiskFull|HostDiskReadOnly|PrometheusNotStoring",
-                vec!["__node__".to_owned()],
-            ),
+            rule("HostDiskFull|HostDiskReadOnly", vec!["__node__".to_owned()]),
         ]
     }
 }

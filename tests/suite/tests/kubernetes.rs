@@ -154,7 +154,7 @@ fn write(node: &Node, path: &str, text: &str) -> Result<()> {
 }
 
 /// The documented values of kube-prometheus-stack.
-fn stack_values() -> Result<Value> {
+pub(crate) fn stack_values() -> Result<Value> {
     Ok(yaml_serde::from_str(&tree::read(&checkout().join(
         "deploy/cluster/parts/monitoring/microk8s-values.yaml",
     ))?)?)

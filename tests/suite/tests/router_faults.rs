@@ -8,14 +8,17 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use gjallarhorn_rig::chain::{Router, Wiring};
+use gjallarhorn_rig::chain::{Alertmanager, Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
-use gjallarhorn_rig::place::free_port;
+use gjallarhorn_rig::place::{free_port, temporary};
 use gjallarhorn_rig::smtp::Scripted;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
+use serde_json::json;
 
 use crate::actions::webhook;
+use crate::kubernetes::stack_values;
+use crate::lost_end::send;
 
 struct Scene {
     phone: Peer,
@@ -243,4 +246,38 @@ fn a_full_disk_rings_with_the_name_of_its_host_and_check_says_so() -> Result<()>
     );
     scene.router.on_disk("rm $1/large")?;
     scene.shows('✅', "can be written again").map(drop)
+}
+
+#[test]
+#[ignore = "needs Alertmanager"]
+fn with_the_values_of_the_stack_alertmanager_says_that_the_router_is_down() -> Result<()> {
+    let (phone, folder) = (Peer::start(Limits::documented())?, temporary()?);
+    fs::write(folder.path().join("url"), phone.url() + "/slack")?;
+    let mut values = stack_values()?;
+    // No router runs, and its name in the cluster must not be looked up.
+    values["alertmanager"]["config"]["receivers"][1] = json!({"name": "gjallarhorn"});
+    let config = values["alertmanager"]["config"].to_string();
+    let config = config.replace(
+        "/etc/alertmanager/secrets/router-down",
+        &folder.path().to_string_lossy(),
+    );
+    let alertmanager = Alertmanager::configured(&config)?;
+    for name in ["PoolDegraded", "RouterDown"] {
+        send(&alertmanager, name)?;
+    }
+    let is_it = |message: &Message| {
+        message.rang()
+            && message
+                .everything()
+                .contains("does not see the alert router")
+    };
+    phone
+        .wait_for_message("the ring", DEFAULT_TIMEOUT, is_it)
+        .with_context(|| alertmanager.log())?;
+    ensure!(
+        phone.messages().len() == 1 && !alertmanager.log().contains("level=error"),
+        "{}",
+        alertmanager.log()
+    );
+    Ok(())
 }

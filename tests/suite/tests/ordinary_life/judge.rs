@@ -374,7 +374,11 @@ impl History {
     fn has_ground(&self, line: &Line) -> bool {
         self.faults.iter().any(|(fault, period)| {
             let times = self.earliest(*period)..period.until.saturating_add(LATE_RING);
-            times.contains(&line.at) && (fault.is_subject_of(&line.text) || fault.is_told_by(line))
+            // That no other alert can fire is worse than the fault of the card, so it rings.
+            let is_card = matches!(fault.kind, Kind::CardFull | Kind::CardReadOnly);
+            let follows = is_card && line.text.contains("stores no data");
+            let is_about = fault.is_subject_of(&line.text) || fault.is_told_by(line);
+            times.contains(&line.at) && (is_about || follows)
         })
     }
 

@@ -1,11 +1,11 @@
 //! The Discord and mail servers of the internet, and the lines that a phone shows of what they got.
 
 use std::net::Ipv4Addr;
+use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::Result;
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::smtp::Scripted;
-use gjallarhorn_rig::wait::unix_now;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Target {
@@ -31,7 +31,8 @@ pub(super) struct Line {
 pub(super) struct Phone {
     pub(super) discord: Peer,
     pub(super) mail: Scripted,
-    started: u64,
+    /// Unix time.
+    started: Duration,
 }
 
 impl Phone {
@@ -40,7 +41,7 @@ impl Phone {
         Ok(Phone {
             discord,
             mail: Scripted::start_at(address)?,
-            started: unix_now(),
+            started: UNIX_EPOCH.elapsed()?,
         })
     }
 
@@ -60,7 +61,7 @@ impl Phone {
                     .iter()
                     .enumerate()
                     .map(|(number, version)| Line {
-                        at: self.started + version.at.as_secs(),
+                        at: (self.started + version.at).as_secs(),
                         target: Target::Discord,
                         text: line(version.content()),
                         first: line(message.first_content()),
