@@ -7,7 +7,7 @@
 scripts/setup.sh build peers restic guest dqlite package bench
 cargo build --locked --workspace
 scripts/static-build.sh x86_64-unknown-linux-musl
-for bench in ${BENCHES:-size together zfs_datasets pi house all_roles backup read_back quorum rules stack router lost_disk criterion}; do
+for bench in ${BENCHES:-size together zfs_datasets pi house all_roles backup read_back large_files quorum rules stack router lost_disk criterion}; do
   say "== $bench"
   if [ "$bench" = criterion ]; then cargo bench --locked -p gjallarhorn-benches; else python3 "benches/$bench.py"; fi
 done

@@ -116,6 +116,7 @@ pack() { # PACKAGE ARCHITECTURE
     put 644 rules/inhibitions.yaml "usr/share/$1/inhibitions.yaml"
   else
     for unit in gjallarhorn-smart.{service,timer}; do put 644 "deploy/systemd/$unit" "usr/lib/systemd/system/$unit"; done
+    put 755 deploy/cluster/parts/offsite/rsync-verify "usr/share/$1/rsync-verify"
   fi
   printf '%s: %s\n' "$1" statically-linked-binary "$1" 'embedded-library libyaml *' |
     install -D -m 644 /dev/stdin "$tree/usr/share/lintian/overrides/$1"

@@ -257,7 +257,7 @@ needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernete
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_the_last_release 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
 needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' from_the_last_release 'test(/^kubernetes::flux::/)' AT_ONCE=2
 needs=./.git step 'a release in a registry and an apt source' from_the_last_release 'test(/^releases::publishing::/)'
-needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
+needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
 # The test of the clock is not about pools, and installs packages of Debian 13. It runs with the pools on OpenZFS 2.3.

@@ -17,7 +17,7 @@
 #   package Python, to download the C compiler and linker for static builds into the cache
 #   emulator  QEMU's user emulation, to run the static programs of the other architecture
 #   x86_64-*, aarch64-*  `strip` for a target of Rust
-#   bench   the YAML module of Python
+#   bench   Python's modules for YAML and cryptography, and zstd
 #   push    skopeo
 #   apt-source  what writes and signs the lists of an apt source
 #   prove   lintian, git, curl, nftables
@@ -59,7 +59,7 @@ needs() {
     aarch64-*) echo 'aarch64-linux-gnu-strip binutils-aarch64-linux-gnu' ;;
     push) echo 'skopeo skopeo' ;;
     apt-source) printf '%s\n' 'apt-ftparchive apt-utils' 'gpg gpg' 'gpg-agent gpg-agent' ;;
-    bench) echo '/usr/share/doc/python3-yaml python3-yaml' ;;
+    bench) echo '/usr/share/doc/python3-yaml python3-yaml /usr/share/doc/python3-cryptography python3-cryptography zstd zstd' ;;
     fuzz) echo 'g++ g++' ;;
     package)
       printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg'

@@ -65,8 +65,8 @@ rows:
       - kind: table
         title: Last read back
         about: >-
-          When stored data was last read and was intact: a sample that the exporter read from restic, or a verification that a job
-          reported. Until then nobody knows whether a backup can be restored.
+          When stored data was last read and was intact: a sample of restic, a scrub, or a verification that a job reported. For Velero,
+          the oldest of its claims. Until then nobody knows whether a backup can be restored.
         size: [24, 6]
         by: [instance, target, item]
         known: "backup_last_success_timestamp_seconds{@}"
@@ -79,6 +79,31 @@ rows:
           - {of: A, as: Time since, unit: s, words: {"-1": never text}}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
+          - {of: instance, as: Watched by}
+      - kind: stat
+        title: Claims and datasets
+        about: How many of those that need a backup have a copy that was read in the last 35 days, and was intact.
+        steps: [text]
+        ask:
+          - {expr: "sum(backup_data_read_back_timestamp_seconds{@host} > bool time() - 35 * 86400)", legend: Read back in 35 days}
+          - {expr: "sum(backup_data_read_back_timestamp_seconds{@host} <= bool time() - 35 * 86400)", legend: Not read back}
+      - kind: table
+        title: Each claim and dataset, read back
+        about: When a copy of it was last read and was intact. Those that have waited for more than 35 days come first.
+        size: [24, 7]
+        by: [instance, type, data]
+        known: "backup_data_read_back_timestamp_seconds{@host}"
+        ask:
+          - {expr: "max by (instance, type, data) (backup_data_read_back_timestamp_seconds{@host} <= bool time() - 35 * 86400)"}
+          - expr: >-
+              max by (instance, type, data) (
+                clamp_min(time() - (backup_data_read_back_timestamp_seconds{@host} > 0), 0) or backup_data_read_back_timestamp_seconds{@host} - 1
+              )
+        columns:
+          - {of: A, as: In 35 days, words: {0: read back green, 1: not read blue}}
+          - {of: data, as: Data, fits: 14}
+          - {of: B, as: Time since, unit: s, words: {"-1": never text}}
+          - {of: type, as: Kind}
           - {of: instance, as: Watched by}
       - kind: table
         title: Missing parts

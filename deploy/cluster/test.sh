@@ -15,7 +15,7 @@ echo 'resources: []' >"$work/flux-system/kustomization.yaml"
 cp -rL deploy/helm/gjallarhorn "$work/chart"
 cmp deploy/gitops/flux.yaml deploy/cluster/parts/gjallarhorn/flux.yaml
 sed -i 's/^  # - parts/  - parts/' "$work/kustomization.yaml"
-sed -i 's/# backup: {/backup: {/' "$work/parts/gjallarhorn/release.yaml"
+sed -i 's/# backups: //' "$work/parts/gjallarhorn/release.yaml"
 
 "$tools/kubectl" kustomize "$work" >"$work/flux.yaml"
 for part in "$work"/parts/*/; do

@@ -18,7 +18,7 @@ metadata:
 rules:
   # Targets of the kind `velero`.
   - apiGroups: [velero.io]
-    resources: [schedules, backups, backupstoragelocations, podvolumebackups, datauploads]
+    resources: [schedules, backups, backupstoragelocations, backuprepositories, podvolumebackups, datauploads]
     verbs: [get, list]
   # `cronjobs`.
   - apiGroups: [batch]

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-backup
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:current
@@ -28,36 +28,27 @@ groups:
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:term:left_out
-    expr: (backup_left_out_targets> 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}> 0 unless on(job,instance)backup_left_out_targets)
+    expr: (backup_left_out_targets>0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>0 unless on(job,instance)backup_left_out_targets)
   - record: gjallarhorn:term:read
     expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance)gjallarhorn:term:left_out)
   - record: gjallarhorn:term:unscheduled
     expr: (backup_last_success_timestamp_seconds and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_deadline_timestamp_seconds)
   - record: gjallarhorn:term:told_as_missing
-    expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds> 0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
+    expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
   - record: gjallarhorn:check
-    expr: |-
-      label_join(time()-(backup_last_success_timestamp_seconds> 0)and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)backup_paused==1
-      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0 and on(job,instance,target,item)backup_deadline_timestamp_seconds >= time())
+    expr: label_join(time()-(backup_last_success_timestamp_seconds>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0 and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupOverdue
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing
-      or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
+    expr: label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupNeverSucceeded
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1
-      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
+    expr: label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupEmpty
@@ -72,9 +63,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*((backup_last_files> 0)/(backup_usual_files> 0) <=(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_files> 0)/(backup_usual_files> 0))) < 50
-      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files> 0)/(backup_usual_files> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0))
+      label_join(floor(100*((backup_last_files>0)/(backup_usual_files>0)<=(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_files>0)/(backup_usual_files>0)))<50
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files>0)/(backup_usual_files>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0))
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupShrunk
@@ -89,7 +79,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_verify_failed_timestamp_seconds> 0,"alert_id","/","job","instance","target","item")
+      label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -97,25 +87,28 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_unreadable_snapshots> 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target)backup_damaged))
+      label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
+      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupDamaged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(time()-backup_removed_timestamp_seconds < 2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}
-      or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
+      label_join(group by(job,instance,target)(backup_read_back_state{state=~"denied|limit|failed"}),"alert_id","/","job","instance","target")
+      or gjallarhorn:current{alertname="BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="done"})
+    labels:
+      alert_group: gjallarhorn-backup
+      alertname: BackupNotReadBack
+      severity: warning
+  - record: gjallarhorn:check
+    expr: label_join(time()-backup_removed_timestamp_seconds<2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds<2*86400)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"}>=3600,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupScheduleRemoved
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(time()-backup_deadline_timestamp_seconds> 7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
+    expr: label_join(time()-backup_deadline_timestamp_seconds>7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupPaused
@@ -129,26 +122,20 @@ groups:
       alertname: BackupForgotten
       severity: info
   - record: gjallarhorn:check
-    expr: |-
-      label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total> 0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled
-      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
+    expr: label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total>0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupLost
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(increase(backup_lost_total[1d])> 0 and on(job,instance,target,item)backup_last_success_timestamp_seconds> 0
-      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
+    expr: label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)backup_last_success_timestamp_seconds>0 or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupLost
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds> 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
+      label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds>0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
       or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
     labels:
       alert_group: gjallarhorn-backup
@@ -156,7 +143,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))> 0,"alert_id","/","job","instance")
+      label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))>0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
     labels:
       alert_group: gjallarhorn-backup
@@ -173,7 +160,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots> 0)or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots>0)or gjallarhorn:current{alertname=~"BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="off"}or backup_target_info{method="file-time"})or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
     labels:
       alert_group: gjallarhorn-backup
       alert_state: removed
@@ -197,7 +184,7 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup
@@ -208,7 +195,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:last_seen
@@ -233,11 +220,11 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
         See what is known: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
       condition: backup_deadline_timestamp_seconds < time()
       description: |-
-        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}overdue backup alert cleared'
@@ -271,7 +258,7 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+        {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
         {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
       condition: backup_last_files == 0 or backup_last_size_bytes == 0
       description: The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the last good one.
@@ -279,8 +266,8 @@ groups:
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
       summary: |-
-        {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-        {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+        {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
+        {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
   - alert: BackupIncomplete
     expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted >= 300
     labels:
@@ -291,14 +278,14 @@ groups:
       action: Read the log of the backup job for the first error, and start it again.
       condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
-        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
+        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
         {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       summary: |-
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
   - alert: BackupShrunk
     expr: gjallarhorn:alert:value{alertname="BackupShrunk"}
     labels:
@@ -331,7 +318,7 @@ groups:
       over: '{{$labels.target}}: {{reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part}}, missing part alert cleared'
       runbook_url: /runbooks/BackupPartMissing
       summary: |-
-        {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
+        {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
         {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
   - alert: BackupVerifyFailed
     expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
@@ -354,15 +341,31 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what is damaged: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. Then `restic check`.'
+      action: |-
+        See what is damaged: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.
+        {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Then `restic check`.{{end}}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
       description: Where some files are damaged, others may be. New backups can depend on them too.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group="gjallarhorn-backup",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged
       summary: |-
-        {{$labels.target}}: {{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored
-        {{- else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check
+        {{$labels.target}}: {{with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part" -}}
+        backup of {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
+  - alert: BackupNotReadBack
+    expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"} and gjallarhorn:alert:lasted >= 259200
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See the reason: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.'
+      condition: backup_read_back_state{state=~"denied|limit|failed"}
+      description: The backups may be fine.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNotReadBack",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{$labels.target}}: read-back alert cleared'
+      runbook_url: /runbooks/BackupNotReadBack
+      summary: '{{$labels.target}}: not read back for days, so damage goes unnoticed. Run gjallarhorn-exporter explain backup'
   - alert: BackupScheduleRemoved
     expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted >= 3600
     labels:
@@ -444,7 +447,7 @@ groups:
       runbook_url: /runbooks/BackupLost
       summary: |-
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
+        {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
   - alert: BackupUnreadable
     expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted >= 3600
     labels:
@@ -459,7 +462,7 @@ groups:
       over: '{{$labels.target}}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable
       summary: |-
-        {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"} == 1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
+        {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
         {{$labels.target}}: cannot see its backups ({{$state}}). Run gjallarhorn-exporter explain backup on {{stripPort $labels.instance}}
   - alert: BackupsLeftOut
     expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted >= 900
@@ -471,7 +474,7 @@ groups:
       action: Give the targets fewer items (`group-by`, `exclude`, `retired`), or move some targets to a second exporter.
       condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0
       description: |-
-        {{range query (printf `max(backup_left_out_targets{instance=%q}) > 0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1, backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
+        {{range query (printf `max(backup_left_out_targets{instance=%q})>0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1,backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
         What is left out raises no alert if it fails.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: too many backups alert cleared'
@@ -494,7 +497,7 @@ groups:
 - name: gjallarhorn-backup-coverage
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-coverage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-coverage"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:current
@@ -515,10 +518,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:check
-    expr: |-
-      label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds < 3600
-      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+    expr: label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds<3600 or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"}>=900,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupDataDropped
@@ -526,15 +526,14 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_data_state{state="none"}==1
-      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"}>=900,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupMissing
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(((backup_data_expiry_timestamp_seconds> 0)-time())/86400) < 7,"alert_id","/","job","instance","type","data")
+      label_join(floor(((backup_data_expiry_timestamp_seconds>0)-time())/86400)<7,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -551,7 +550,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-      or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+      or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupPoolUnknown
@@ -567,7 +566,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}> 0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}>0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds or gjallarhorn:current{alertname=~"BackupDataDropped"}and on(job,instance,type,data)backup_data_state{state="unknown",reason="part"}
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: removed
@@ -591,7 +590,7 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -602,7 +601,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:last_seen
@@ -634,7 +633,7 @@ groups:
       runbook_url: /runbooks/BackupDataDropped
       summary: |-
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupMissing
     expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted >= 900
     labels:
@@ -650,7 +649,7 @@ groups:
       runbook_url: /runbooks/BackupMissing
       summary: |-
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupCopyExpiring
     expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted >= 900
     labels:

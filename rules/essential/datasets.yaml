@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-datasets
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datasets"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datasets"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:current
@@ -42,45 +42,31 @@ groups:
       or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
       or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
   - record: gjallarhorn:check
-    expr: |-
-      label_join((gjallarhorn:term:percent_of_quota >= 90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
-      or on(job,instance,pool,dataset)
-      gjallarhorn:term:percent_of_quota >= 90
-      or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
-      or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
+    expr: label_join((gjallarhorn:term:percent_of_quota>=90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))or on(job,instance,pool,dataset)gjallarhorn:term:percent_of_quota>=90 or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota>=90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}>=900,"alert_id","/","job","instance","pool","dataset")or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsQuotaNearlyFull
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
+    expr: label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})>0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsDatasetLocked
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
+    expr: label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})>0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsDatasetUnmounted
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
+    expr: label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsPoolReadOnly
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)> 0)) <= 14 and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)> on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes
-      or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4> 0)) <= 14+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
+    expr: label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)>0))<=14 and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)>on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4>0))<=14+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"}>=3600,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsPoolFillingUp
@@ -112,7 +98,7 @@ groups:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-datasets
@@ -123,7 +109,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:last_seen
@@ -149,11 +135,11 @@ groups:
     annotations:
       action: |-
         See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if $labels.persistentvolumeclaim -}}
-        Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
+        Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
       condition: 100 * zfs_dataset_quota_used_ratio >= 90
       description: |-
         When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
-        {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (90 - 5) / 100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
+        {{- range query (printf `topk(1,zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}>0 and on(instance,dataset)zfs_dataset_quota_used_ratio{kind="quota"}>=(90-5)/100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsQuotaNearlyFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
@@ -221,10 +207,10 @@ groups:
       condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
       description: |-
         {{$labels.pool}} has been growing for days, and every write fails when it is full.
-        {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d])) > 0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
+        {{- range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d]))>0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFillingUp",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, filling up alert cleared'
       runbook_url: /runbooks/ZfsPoolFillingUp
       summary: |-
-        {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool) -}}
+        {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool) -}}
         {{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-hosts
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-hosts"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-hosts"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:current
@@ -41,13 +41,8 @@ groups:
     expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
   - record: gjallarhorn:check
     expr: |-
-      label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 10/100) < 2
-      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 1.1*10/100) < 1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"} >= 300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}
-      or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-      or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
-      or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
-      or(label_replace(gjallarhorn:current{alertname="HostDiskFull"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
-      or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+      label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
+      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostDiskFull
@@ -61,10 +56,7 @@ groups:
       alertname: HostDiskReadOnly
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4) % 4> 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)
-      or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
+    expr: label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4) % 4>0 or smartctl_device_available_spare<smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
     labels:
       alert_group: gjallarhorn-hosts
       alertname: DiskFailing
@@ -72,7 +64,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-      or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
+      or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
     labels:
       alert_group: gjallarhorn-hosts
       alert_state: removed
@@ -96,7 +88,7 @@ groups:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-hosts
@@ -107,7 +99,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:last_seen

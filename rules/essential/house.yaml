@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:current
@@ -32,10 +32,7 @@ groups:
   - record: gjallarhorn:term:certificate_days
     expr: max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
   - record: gjallarhorn:check
-    expr: |-
-      label_join((time()-house_filesystem_last_error_timestamp_seconds < 86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))
-      or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
+    expr: label_join((time()-house_filesystem_last_error_timestamp_seconds<86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
     labels:
       alert_group: gjallarhorn-house
       alertname: DiskErrors
@@ -49,19 +46,13 @@ groups:
       alertname: EccNotReported
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")
-      or gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+    expr: label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")or gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
     labels:
       alert_group: gjallarhorn-house
       alertname: MainsLost
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1
-      and
-      max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")
-      or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+    expr: label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1 and max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
     labels:
       alert_group: gjallarhorn-house
       alertname: UpsBatteryLow
@@ -83,51 +74,31 @@ groups:
       alertname: UpsSilent
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-      unless
-      max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")
-      or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
+    expr: label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 unless max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
     labels:
       alert_group: gjallarhorn-house
       alertname: GatewayDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0
-      unless
-      max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-      or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
-      or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
+    expr: label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
     labels:
       alert_group: gjallarhorn-house
       alertname: InternetDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0
-      and
-      max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1
-      or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
-      or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
+    expr: label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0 and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1 or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"}>=180,"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
     labels:
       alert_group: gjallarhorn-house
       alertname: DnsDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(gjallarhorn:term:websites==0 unless on()
-      min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0
-      or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
-      or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
+    expr: label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
     labels:
       alert_group: gjallarhorn-house
       alertname: WebsiteDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(gjallarhorn:term:certificate_days < 7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])> 0 and house_certificate_expiry_timestamp_seconds> time()),"alert_id","/","target")
-      or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
+    expr: label_join(gjallarhorn:term:certificate_days<7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0 and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
     labels:
       alert_group: gjallarhorn-house
       alertname: WebsiteCertExpiring
@@ -159,7 +130,7 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house
@@ -170,7 +141,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:last_seen
@@ -236,7 +207,7 @@ groups:
       runbook_url: /runbooks/MainsLost
       summary: |-
         {{or $labels.ups "UPS"}}: power cut
-        {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
+        {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
   - alert: UpsBatteryLow
     expr: gjallarhorn:alert:value{alertname="UpsBatteryLow"}
     labels:

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-microk8s
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-microk8s"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-microk8s"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:current
@@ -28,44 +28,32 @@ groups:
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"}) < 0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
-      or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+    expr: label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: KubernetesDown
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
-      or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+    expr: label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: ApiServerDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
+    expr: label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: NodeNotReady
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
-      or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"} >= 720,"alert_id","/","node")
-      or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
+    expr: label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: KubeNodeDrained
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))> 0,"alert_id","/","cluster")
+      label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
@@ -80,10 +68,7 @@ groups:
       alertname: VersionSkewUnsupported
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)
-      or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+    expr: label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: NodeListMismatch
@@ -123,7 +108,7 @@ groups:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-microk8s
@@ -134,7 +119,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:last_seen
@@ -167,8 +152,8 @@ groups:
       over: '{{$labels.cluster}}: Kubernetes down alert cleared'
       runbook_url: /runbooks/KubernetesDown
       summary: |-
-        {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
-        {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
+        {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
+        {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
   - alert: ApiServerDown
     expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted >= 300
     labels:
@@ -185,8 +170,8 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
       runbook_url: /runbooks/ApiServerDown
       summary: |-
-        {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
-        {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+        {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
+        {{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
   - alert: NodeNotReady
     expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted >= 720
     labels:
@@ -230,7 +215,7 @@ groups:
       runbook_url: /runbooks/UpgradeUnfinished
       summary: |-
         {{$labels.cluster}}: upgrade is unfinished
-        {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+        {{- with query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
   - alert: VersionSkewUnsupported
     expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted >= 3600
     labels:
@@ -245,7 +230,7 @@ groups:
       over: '{{$labels.cluster}}: version skew alert cleared'
       runbook_url: /runbooks/VersionSkewUnsupported
       summary: |-
-        {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster)|sortByLabel "node" -}}
+        {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node" -}}
         1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
   - alert: NodeListMismatch
     expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted >= 1800
@@ -264,7 +249,7 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
       runbook_url: /runbooks/NodeListMismatch
       summary: |-
-        {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
+        {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
         {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
   - alert: NodeRoleLabelWrong
     expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"} and gjallarhorn:alert:lasted >= 1800
@@ -274,7 +259,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
+        {{with query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
         Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `gjallarhorn-exporter explain quorum`.{{end}}
       condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
       description: A label does not change what a node does. Whoever trusts it misjudges HA, or restarts a voter as if it were a worker.

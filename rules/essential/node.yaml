@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-node
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-node
   - record: gjallarhorn:current
@@ -44,9 +44,7 @@ groups:
       alertname: NodeHostnameMismatch
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
+    expr: label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
     labels:
       alert_group: gjallarhorn-node
       alertname: NodeMemoryCgroupOff
@@ -76,7 +74,7 @@ groups:
       alert_group: gjallarhorn-node
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-node"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-node
@@ -87,7 +85,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-node
   - record: gjallarhorn:alert:last_seen
@@ -118,8 +116,8 @@ groups:
       over: '{{stripPort $labels.instance}}: swap alert cleared'
       runbook_url: /runbooks/NodeSwapOn
       summary: |-
-        {{$known:=query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance)|sortByLabel "device" -}}
-        {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
+        {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device" -}}
+        {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
   - alert: NodeHostnameMismatch
     expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"} and gjallarhorn:alert:lasted >= 900
     labels:
@@ -134,7 +132,7 @@ groups:
       over: '{{stripPort $labels.instance}}: hostname alert cleared'
       runbook_url: /runbooks/NodeHostnameMismatch
       summary: |-
-        {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
+        {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
         {{end}}{{else}} hostname and node name differ. Run gjallarhorn-exporter explain node{{end}}
   - alert: NodeMemoryCgroupOff
     expr: gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"} and gjallarhorn:alert:lasted >= 900

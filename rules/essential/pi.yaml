@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-pi
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-pi
   - record: gjallarhorn:current
@@ -29,19 +29,16 @@ groups:
       alert_group: gjallarhorn-pi
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))> 0
-      or
-      0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")
-      or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"} offset 8m
-      or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
+      label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0
+      or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"} offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
     labels:
       alert_group: gjallarhorn-pi
       alertname: PiUnderVoltage
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80))==1,"alert_id","/","job","instance")
-      or(label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+      label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")
+      or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
     labels:
       alert_group: gjallarhorn-pi
       alertname: PiThrottled
@@ -49,10 +46,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-      >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)
-      or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-      >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+      >=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
     labels:
       alert_group: gjallarhorn-pi
       alertname: PiTooHot
@@ -82,7 +76,7 @@ groups:
       alert_group: gjallarhorn-pi
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-pi"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-pi
@@ -93,7 +87,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-pi
   - record: gjallarhorn:alert:last_seen
@@ -141,7 +135,7 @@ groups:
       runbook_url: /runbooks/PiThrottled
       summary: |-
         {{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
-        {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
+        {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s])or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
   - alert: PiTooHot
     expr: gjallarhorn:alert:value{alertname="PiTooHot"} and gjallarhorn:alert:lasted >= 60
     labels:
@@ -156,5 +150,5 @@ groups:
       over: '{{stripPort $labels.instance}}: CPU temperature alert cleared'
       runbook_url: /runbooks/PiTooHot
       summary: |-
-        {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)}}Fan is not spinning
-        {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
+        {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning
+        {{- else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-prometheus
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-prometheus"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-prometheus"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-prometheus
   - record: gjallarhorn:current
@@ -29,7 +29,7 @@ groups:
       alert_group: gjallarhorn-prometheus
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)> 0,"alert_id","/","job","instance")
+      label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)>0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
     labels:
       alert_group: gjallarhorn-prometheus
@@ -37,7 +37,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)> 0,"alert_id","/","job","instance","integration")
+      label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)>0,"alert_id","/","job","instance","integration")
       or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
     labels:
       alert_group: gjallarhorn-prometheus
@@ -68,7 +68,7 @@ groups:
       alert_group: gjallarhorn-prometheus
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-prometheus"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-prometheus"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-prometheus"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-prometheus",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-prometheus",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-prometheus",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-prometheus",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-prometheus
@@ -79,7 +79,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-prometheus
   - record: gjallarhorn:alert:last_seen

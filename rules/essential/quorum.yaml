@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-quorum
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:current
@@ -28,32 +28,21 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:term:clusters
-    expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))> 1
+    expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info)))>1
   - record: gjallarhorn:term:index_now
     expr: quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
   - record: gjallarhorn:term:growth_of_logs
     expr: label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
   - record: gjallarhorn:check
-    expr: |-
-      label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))> 1
-      or
-      count by(cluster)(gjallarhorn:term:clusters)> 1
-      or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
-      or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info
-      or quorum_worker_info
-      or group by(cluster)(quorum_certificate_info))
+    expr: label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: SeparateCluster
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
-      or on(cluster)
-      max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
-      or on(cluster)
-      min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+      label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0
+      or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: QuorumLost
@@ -61,34 +50,25 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
-      or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+      or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: EtcdAlarm
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)
-      max by(cluster)(quorum_voters) >= 3,"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable> 0)
+    expr: label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: QuorumNoTolerance
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters) < 3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members))) >= 2 or quorum_worker_info)
-      or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters) < 3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
+    expr: label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: HaNotEnabled
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)
-      max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
+    expr: label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: HaStatusLies
@@ -96,45 +76,33 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(cluster)(quorum_voters_online)
-      < on(cluster)
-      max by(cluster)(quorum_voters),"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+      <on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: VoterDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1
-      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
+    expr: label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: GhostMember
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400) < 30,"alert_id","/","cluster","file")
-      or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+      label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")
+      or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: CertExpiring
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))> 1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-      or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 600,"alert_id","/","job","instance","cluster")
-      or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
+    expr: label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: VoterLagging
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)
-      max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})
-      or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))> 0)
+    expr: label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: StoreFrozen
@@ -142,7 +110,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters) < 3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
+      or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
     labels:
       alert_group: gjallarhorn-quorum
       alert_state: removed
@@ -166,7 +134,7 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum
@@ -177,7 +145,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:last_seen
@@ -220,7 +188,7 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
+        {{with query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
         A start does not repair {{(first .).Labels.node}}: run `gjallarhorn-exporter explain quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
       condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
       description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
@@ -228,8 +196,8 @@ groups:
       over: '{{$labels.cluster}}: lost quorum alert cleared'
       runbook_url: /runbooks/QuorumLost
       summary: |-
-        {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
-        {{$causes:=query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
+        {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
+        {{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
   - alert: EtcdAlarm
     expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted >= 60
     labels:
@@ -246,7 +214,7 @@ groups:
       over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
       runbook_url: /runbooks/EtcdAlarm
       summary: |-
-        {{$nodes:=query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
+        {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
         {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
   - alert: QuorumNoTolerance
     expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted >= 600
@@ -256,17 +224,17 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
+        {{with query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
         A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `gjallarhorn-exporter explain quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
       condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3
       description: 'Just enough voters are left for a quorum.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s status` still says "high-availability: yes".{{end}}'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+      nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
       over: '{{$labels.cluster}}: lost HA alert cleared'
       runbook_url: /runbooks/QuorumNoTolerance
       summary: |-
-        {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-        {{$full:=query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
+        {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+        {{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
   - alert: HaNotEnabled
     expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted >= 900
     labels:
@@ -281,8 +249,8 @@ groups:
       over: '{{$labels.cluster}}: HA off alert cleared'
       runbook_url: /runbooks/HaNotEnabled
       summary: |-
-        {{$why:=query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster)|sortByLabel "reason" -}}
-        {{$members:=query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run gjallarhorn-exporter explain quorum{{end}}{{end}}
+        {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason" -}}
+        {{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run gjallarhorn-exporter explain quorum{{end}}{{end}}
   - alert: HaStatusLies
     expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted >= 600
     labels:
@@ -294,12 +262,12 @@ groups:
       condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by (cluster) (quorum_ha) == 0
       description: '`microk8s status` says "high-availability: yes" as long as three members have the voter role, even if they are down.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+      nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
       over: '{{$labels.cluster}}: wrong HA status alert cleared'
       runbook_url: /runbooks/HaStatusLies
       summary: |-
-        {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-        {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
+        {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+        {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
   - alert: VoterDown
     expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted >= 600
     labels:
@@ -313,12 +281,12 @@ groups:
         A voter of the cluster's datastore is not responding.
         {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} If there is a standby, it takes over within half a minute.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+      nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
       over: '{{$labels.cluster}}: voter down alert cleared'
       runbook_url: /runbooks/VoterDown
       summary: |-
-        {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-        {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1, sum by (reason) (increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m])) > 0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
+        {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+        {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
   - alert: GhostMember
     expr: gjallarhorn:alert:value{alertname="GhostMember"} and gjallarhorn:alert:lasted >= 720
     labels:
@@ -343,7 +311,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
+        {{with query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
         On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
       condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30
       description: |-
@@ -353,7 +321,7 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
       runbook_url: /runbooks/CertExpiring
       summary: |-
-        {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) -}}
+        {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file) -}}
         {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
   - alert: VoterLagging
     expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted >= 600
@@ -381,13 +349,13 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
-        On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+        {{with query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
+        On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
       condition: max(delta(quorum_raft_last_index[1m])) == 0
-      description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.'
+      description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: frozen datastore alert cleared'
       runbook_url: /runbooks/StoreFrozen
       summary: |-
-        {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
-        {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
+        {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
+        {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-smart
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-smart"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-smart"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:current
@@ -36,62 +36,45 @@ groups:
       label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")
       or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
   - record: gjallarhorn:check
-    expr: |-
-      label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
+    expr: label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskFailing
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
+    expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartErrorsGrowing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+      label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartErrorsOld
       severity: info
   - record: gjallarhorn:check
-    expr: |-
-      label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
+    expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartCableErrors
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((round(100*smart_disk_wear_ratio) >= 90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
+    expr: label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskWorn
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((smart_disk_temperature_celsius> 70 or smart_disk_temperature_celsius> 55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-      or on(job,instance,serial)(smart_disk_temperature_celsius> 70-3
-      or smart_disk_temperature_celsius> 55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
+    expr: label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3 or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskHot
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds < 86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
+    expr: label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartReadingOld
@@ -121,7 +104,7 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-smart"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-smart
@@ -132,7 +115,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:last_seen
@@ -182,13 +165,13 @@ groups:
       condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
       description: |-
         The disk cannot read some sectors, or has counted new errors within three days
-        {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+        {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared'
       runbook_url: /runbooks/SmartErrorsGrowing
       summary: |-
         {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
-        {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"}) == 0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"} == %f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+        {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
   - alert: SmartErrorsOld
     expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"} and gjallarhorn:alert:lasted >= 600
     labels:

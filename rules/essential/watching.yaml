@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-watching
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:current
@@ -28,79 +28,53 @@ groups:
     labels:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:check
-    expr: |-
-      label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)
-      (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
-      or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
+    expr: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
     labels:
       alert_group: gjallarhorn-watching
       alertname: ExporterDown
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)
-      gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)
-      label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
-      or
-      absent(up{job=~".*gjallarhorn-exporter.*"})
-      or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
+    expr: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
     labels:
       alert_group: gjallarhorn-watching
       alertname: ExporterDown
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)
-      gjallarhorn_role_active==0
-      or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")
-      or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
+    expr: label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
     labels:
       alert_group: gjallarhorn-watching
       alertname: RoleMissing
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)
-      gjallarhorn_role_active==0
-      or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])> sum_over_time(gjallarhorn_role_active[30m]))
-      or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"} < 86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"} >= 240,"alert_id","/","job","instance","role")
-      or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
+    expr: label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m]))or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=240,"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
     labels:
       alert_group: gjallarhorn-watching
       alertname: RoleMissing
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")
-      or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+    expr: label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
     labels:
       alert_group: gjallarhorn-watching
       alertname: HostnameChanged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})> 60
-      or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}> 0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
-      or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+      label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60
+      or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
     labels:
       alert_group: gjallarhorn-watching
       alertname: SourceBlocked
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})> 60
-      or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}> 0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
-      or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+      label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60
+      or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
     labels:
       alert_group: gjallarhorn-watching
       alertname: SourceBlocked
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds> 300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")
-      or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds <= 300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+    expr: label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
     labels:
       alert_group: gjallarhorn-watching
       alertname: SourceStale
@@ -115,7 +89,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(gjallarhorn_series_dropped> 0,"alert_id","/","job","instance","role")
+      label_join(gjallarhorn_series_dropped>0,"alert_id","/","job","instance","role")
       or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
     labels:
       alert_group: gjallarhorn-watching
@@ -123,7 +97,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)> 0,"alert_id","/","job","instance","rule_group")
+      label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")
       or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 8m)
     labels:
       alert_group: gjallarhorn-watching
@@ -164,7 +138,7 @@ groups:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-watching"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-watching
@@ -175,7 +149,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:last_seen
@@ -316,7 +290,7 @@ groups:
       over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, missing data alert cleared'
       runbook_url: /runbooks/SourceStale
       summary: |-
-        {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
+        {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
         . Run gjallarhorn-exporter explain {{$labels.role}}
   - alert: SourceLost
     expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted >= 60
@@ -342,7 +316,7 @@ groups:
       action: 'See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let the role watch less, or report it as a bug if that finds nothing.'
       condition: gjallarhorn_series_dropped > 0
       description: |-
-        {{range query (printf `topk(1, gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
+        {{range query (printf `topk(1,gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
         Alerts and dashboards cannot show what is not on the exporter's page.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.role}}, left-out series alert cleared'
@@ -384,7 +358,7 @@ groups:
 - name: gjallarhorn-router
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-router"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-router"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:current
@@ -422,7 +396,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)> 120,"alert_id","/","job","instance","target")
+      label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)>120,"alert_id","/","job","instance","target")
       or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
     labels:
       alert_group: gjallarhorn-router
@@ -446,9 +420,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total> min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-      or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])> 0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
+      label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))
+      or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
     labels:
       alert_group: gjallarhorn-router
       alertname: RouterDeadLetters
@@ -478,7 +451,7 @@ groups:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-router"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-router
@@ -489,7 +462,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:last_seen

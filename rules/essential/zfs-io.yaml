@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-zfs-io
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs-io"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs-io"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-zfs-io
   - record: gjallarhorn:current
@@ -28,14 +28,7 @@ groups:
     labels:
       alert_group: gjallarhorn-zfs-io
   - record: gjallarhorn:check
-    expr: |-
-      label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
-      topk by(job,instance,pool,vdev)(1,zfs_disk_info) >= 3 and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m >= 3
-      or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
-      topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-      or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio < 3 unless on(alert_subject)vector(1))
-      or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
-      topk by(job,instance,pool,vdev)(1,zfs_disk_info) < 3
+    expr: label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>=3 and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m>=3 or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"}>=3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio<3 unless on(alert_subject)vector(1))or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)<3
     labels:
       alert_group: gjallarhorn-zfs-io
       alertname: ZfsDiskLagging
@@ -67,7 +60,7 @@ groups:
       alert_group: gjallarhorn-zfs-io
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-io"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-io"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-zfs-io"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs-io",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs-io",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs-io",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs-io",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs-io
@@ -78,7 +71,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs-io"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs-io"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs-io"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs-io"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs-io"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-zfs-io
   - record: gjallarhorn:alert:last_seen
@@ -104,7 +97,7 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
+        Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
       condition: zfs_vdev_slowdown_ratio >= 3
       description: This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskLagging",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house-certificates
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-certificates"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-certificates"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-certificates
   - record: gjallarhorn:current
@@ -29,7 +29,7 @@ groups:
       alert_group: gjallarhorn-house-certificates
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)> 86400,"alert_id","/","exported_namespace","namespace","name")
+      label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)>86400,"alert_id","/","exported_namespace","namespace","name")
       or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-house-certificates
@@ -60,7 +60,7 @@ groups:
       alert_group: gjallarhorn-house-certificates
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-certificates"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-certificates"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-certificates"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-certificates",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-certificates",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-certificates",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-certificates",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-certificates
@@ -71,7 +71,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-certificates"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-certificates"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-certificates"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-certificates"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-certificates"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-certificates
   - record: gjallarhorn:alert:last_seen
@@ -102,5 +102,5 @@ groups:
       over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate alert cleared'
       runbook_url: /runbooks/CertificateNotRenewed
       summary: |-
-        {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q} > 0) - time()) / 86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end -}}
+        {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end -}}
         . Run kubectl get challenges -A

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house-gitops
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-gitops"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-gitops"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-gitops
   - record: gjallarhorn:current
@@ -30,8 +30,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(group by(exported_namespace,name)(flux_resource_info{ready="False",suspended!="True"}or gotk_resource_info{ready="False",suspended!="true"})
-      or on(exported_namespace,name)(group by(exported_namespace,name)(flux_resource_info{ready="Unknown",suspended!="True"}or gotk_resource_info{ready="Unknown",suspended!="true"}))and on(exported_namespace,name)gjallarhorn:held{alertname="FluxStuck"} >= 1800,"alert_id","/","exported_namespace","name")
-      or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
+      or on(exported_namespace,name)(group by(exported_namespace,name)(flux_resource_info{ready="Unknown",suspended!="True"}or gotk_resource_info{ready="Unknown",suspended!="true"}))and on(exported_namespace,name)gjallarhorn:held{alertname="FluxStuck"}>=1800,"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
     labels:
       alert_group: gjallarhorn-house-gitops
       alertname: FluxStuck
@@ -79,7 +78,7 @@ groups:
       alert_group: gjallarhorn-house-gitops
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-gitops"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-gitops"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-gitops"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-gitops",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-gitops",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-gitops",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-gitops",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-gitops
@@ -90,7 +89,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-gitops
   - record: gjallarhorn:alert:last_seen

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house-hosts
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:current
@@ -30,44 +30,32 @@ groups:
   - record: gjallarhorn:term:house_machines
     expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
   - record: gjallarhorn:term:memory_at_kills
-    expr: min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s] offset 15s))and on(job,instance)((node_vmstat_oom_kill> 0) != last_over_time(node_vmstat_oom_kill[15m] offset 15s)or(host_oom_kills_total> 0) != last_over_time(host_oom_kills_total[15m] offset 15s)))[15m:15s])
+    expr: min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s] offset 15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m] offset 15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m] offset 15s)))[15m:15s])
   - record: gjallarhorn:check
     expr: |-
-      label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1-90/100) < 20
-      or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*(1-90/100)) < 1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}
-      or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))
-      or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+      label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-90/100)<20
+      or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostDiskFilling
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files)) < 5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}
-      or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free))
-      or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
+    expr: label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files))<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free))or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostInodesLow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m
-      or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
+      label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostRebootLoop
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)) < 5,"alert_id","/","job","instance")
+      label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<5,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -75,53 +63,48 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 and on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
-      or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
+      label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 and on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostOutOfMemory
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 unless on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
-      or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
+      label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 unless on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostMemoryLimitReached
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))> 0,"alert_id","/","job","instance")
-      or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
+      label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))>0,"alert_id","/","job","instance")
+      or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: EccUncorrected
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))> 10,"alert_id","/","job","instance")
-      or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"} < 3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
+      label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))>10,"alert_id","/","job","instance")
+      or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: EccCorrected
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius> 40) < 130)-5)
-      or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius> 40) < 130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"} >= 600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")
-      or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
-      or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+      label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5)
+      or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostTooHot
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds >= 16),"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1
-      or node_timex_maxerror_seconds < 16)
+      label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16),"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostClockNotSynced
@@ -136,10 +119,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000
-      or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <= max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"} < 6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"} >= 900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))
-      or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)
+      label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000
+      or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<=max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"}<6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"}>=900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostLinkSlow
@@ -171,7 +152,7 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -182,7 +163,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:last_seen
@@ -384,4 +365,4 @@ groups:
       runbook_url: /runbooks/HostLinkSlow
       summary: |-
         {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-        {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d]) or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
+        {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house-kubernetes
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-kubernetes"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:current
@@ -45,8 +45,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas> 0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas> 0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled> 0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
-      or(label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))> 0)
+      label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas>0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas>0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled>0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
+      or(label_replace(gjallarhorn:current{alertname="AppDown"}>=900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))>0)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: AppDown
@@ -60,42 +60,32 @@ groups:
       alertname: AppUpdateFailed
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)
-      (increase(kube_pod_container_status_restarts_total[15m])> 0 and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")
-      or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
+    expr: label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)(increase(kube_pod_container_status_restarts_total[15m])>0 and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: AppOutOfMemory
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 5/100 and kubelet_volume_stats_available_bytes < 10*2^30)unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-      or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 1.2*5/100 and kubelet_volume_stats_available_bytes < 1.2*10*2^30))and on(namespace,persistentvolumeclaim)gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
-      or gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
+    expr: label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0)<5/100 and kubelet_volume_stats_available_bytes<10*2^30)unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0)<1.2*5/100 and kubelet_volume_stats_available_bytes<1.2*10*2^30))and on(namespace,persistentvolumeclaim)gjallarhorn:held{alertname="VolumeFull"}>=300,"alert_id","/","namespace","persistentvolumeclaim")or gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: VolumeFull
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time> kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless kube_cronjob_spec_suspend==1)unless(max by(namespace,cronjob)(kube_cronjob_status_active> 0 and time()-kube_cronjob_status_last_schedule_time < 64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or changes(kube_cronjob_status_last_schedule_time[6h])> 1)),"alert_id","/","namespace","cronjob")
-      or gjallarhorn:current{alertname="CronJobFailing"}and on(namespace,cronjob)(kube_cronjob_status_last_successful_time >= kube_cronjob_status_last_schedule_time)
+    expr: label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time>kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless kube_cronjob_spec_suspend==1)unless(max by(namespace,cronjob)(kube_cronjob_status_active>0 and time()-kube_cronjob_status_last_schedule_time<64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or changes(kube_cronjob_status_last_schedule_time[6h])>1)),"alert_id","/","namespace","cronjob")or gjallarhorn:current{alertname="CronJobFailing"}and on(namespace,cronjob)(kube_cronjob_status_last_successful_time>=kube_cronjob_status_last_schedule_time)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: CronJobFailing
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))> 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))> 0.2,"alert_id","/")
-      or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total and on()coredns_dns_responses_total offset 3m)
+    expr: label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))>10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))>0.2,"alert_id","/")or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total and on()coredns_dns_responses_total offset 3m)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: ClusterDnsFailing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on()kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)"))> 0
+      gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on()kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)"))>0
       or gjallarhorn:current{alertname=~"CronJobFailing"}and on()kube_pod_info unless on(namespace,cronjob)kube_cronjob_spec_suspend==0 or gjallarhorn:current{alertname=~"VolumeFull"}and on()kube_pod_info unless on(namespace,persistentvolumeclaim)kube_persistentvolumeclaim_info or gjallarhorn:current{alertname=~"AppOutOfMemory"}and on()kube_pod_info unless on(namespace,pod)kube_pod_info or gjallarhorn:current{alertname=~"KubeNodeDown"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"KubeNodeEvicting"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")unless on(instance)label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"ClusterDnsFailing"}and on()up unless on()(up and on(job)present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -120,7 +110,7 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -131,7 +121,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:last_seen
@@ -189,11 +179,11 @@ groups:
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       nodes: |-
         {{$pods:=printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app -}}
-        {{range query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m]) == 0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m]) == 1 or max_over_time(kube_node_spec_unschedulable[15m]) == 1)` $pods $pods)}}{{.Labels.node}} {{end}}
+        {{range query (printf `group by(node)(last_over_time(kube_pod_info{%s}[7d])and on(pod)last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d]))and on(node)(min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m])==0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m])==1 or max_over_time(kube_node_spec_unschedulable[15m])==1)` $pods $pods)}}{{.Labels.node}} {{end}}
       over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
       runbook_url: /runbooks/AppDown
       summary: |-
-        {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
+        {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1,count by(reason)(kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}==1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
         . Run kubectl -n {{$labels.namespace}} get pods
   - alert: AppUpdateFailed
     expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted >= 600
@@ -253,7 +243,7 @@ groups:
       over: '{{$labels.namespace}}/{{$labels.cronjob}}: failing job alert cleared'
       runbook_url: /runbooks/CronJobFailing
       summary: |-
-        {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time() - max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q})) / 3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
+        {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time()-max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q}))/3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
         . Run kubectl -n {{$labels.namespace}} get jobs
   - alert: ClusterDnsFailing
     expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted >= 600

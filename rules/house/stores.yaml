@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house-stores
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-stores"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-stores"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-stores
   - record: gjallarhorn:current
@@ -29,16 +29,15 @@ groups:
       alert_group: gjallarhorn-house-stores
   - record: gjallarhorn:check
     expr: |-
-      label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes) < 5
-      or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes) < 5+1)and on(job)gjallarhorn:held{alertname="MinioFull"} >= 1800,"alert_id","/","job")
-      or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
+      label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5
+      or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5+1)and on(job)gjallarhorn:held{alertname="MinioFull"}>=1800,"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
     labels:
       alert_group: gjallarhorn-house-stores
       alertname: MinioFull
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)> 0,"alert_id","/","job")
+      label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)>0,"alert_id","/","job")
       or gjallarhorn:current{alertname="MinioDriveOffline"}and on(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count)
     labels:
       alert_group: gjallarhorn-house-stores
@@ -69,7 +68,7 @@ groups:
       alert_group: gjallarhorn-house-stores
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-stores"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-stores"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-stores"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-stores",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-stores",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-stores",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-stores",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-stores
@@ -80,7 +79,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-stores
   - record: gjallarhorn:alert:last_seen

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-backup-optional
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-optional"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:current
@@ -28,25 +28,22 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:check
-    expr: |-
-      label_join(time()-backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time(),"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupTakesTooLong"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items)unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
+    expr: label_join(time()-backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds<time(),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupTakesTooLong"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupTakesTooLong
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_in_future_timestamp_seconds-time()> 0,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupInFuture"}and on(job,instance,target,item)(backup_in_future_timestamp_seconds
-      or backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items))
+      label_join(backup_in_future_timestamp_seconds-time()>0,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupInFuture"}and on(job,instance,target,item)(backup_in_future_timestamp_seconds or backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupInFuture
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_stale_locks> 0,"alert_id","/","job","instance","target")
+      label_join(backup_stale_locks>0,"alert_id","/","job","instance","target")
       or gjallarhorn:current{alertname="BackupStaleLock"}and on(job,instance,target)(backup_stale_locks)
     labels:
       alert_group: gjallarhorn-backup-optional
@@ -55,17 +52,14 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_free_bytes
-      < on(job,instance,target)group_left()
-      0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d))
-      or on(job,instance,target)(backup_free_bytes < on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))
+      <on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow"}>=21600,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupSpaceLow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor((time()-backup_verified_timestamp_seconds)/86400) >= 35,"alert_id","/","job","instance","target","item")
+      label_join(floor((time()-backup_verified_timestamp_seconds)/86400)>=35,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupVerifyOverdue"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
@@ -73,7 +67,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))> 1,"alert_id","/","kind","location")
+      label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))>1,"alert_id","/","kind","location")
       or gjallarhorn:current{alertname="BackupWatchedTwice"}and on(kind,location)backup_target_info unless on(kind,location)(last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])and on(job,instance)up unless on(job,instance)gjallarhorn_build_info)
     labels:
       alert_group: gjallarhorn-backup-optional
@@ -81,10 +75,8 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join((sum by(asset,place)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset,place)backup_asset_fresh_copies{place="offsite"}) < on(asset)group_left()max by(asset)(backup_asset_needed_offsite_copies))
-      or on(asset)
-      (sum by(asset)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset)backup_asset_fresh_copies) < on(asset)max by(asset)(backup_asset_needed_copies)),"alert_id","/","asset","place")
-      or(label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"} >= 3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupCopiesMissing"})and on(asset)backup_asset_fresh_copies and on(asset)backup_asset_needed_copies
+      label_join((sum by(asset,place)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset,place)backup_asset_fresh_copies{place="offsite"})<on(asset)group_left()max by(asset)(backup_asset_needed_offsite_copies))
+      or on(asset)(sum by(asset)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset)backup_asset_fresh_copies)<on(asset)max by(asset)(backup_asset_needed_copies)),"alert_id","/","asset","place")or(label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupCopiesMissing"}<360,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupCopiesMissing"})and on(asset)backup_asset_fresh_copies and on(asset)backup_asset_needed_copies
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupCopiesMissing
@@ -92,7 +84,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"BackupCopiesMissing"}and on()backup_target_info unless on(asset)backup_asset_needed_copies unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"BackupWatchedTwice"}and on()gjallarhorn_build_info unless on(kind,location)backup_target_info unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance,target,item)backup_last_success_timestamp_seconds unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"BackupWatchedTwice"}and on()gjallarhorn_build_info unless on(kind,location)backup_target_info unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance,target,item)backup_last_success_timestamp_seconds unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: removed
@@ -116,7 +108,7 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-optional
@@ -127,7 +119,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:last_seen

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-node-optional
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node-optional"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-node-optional
   - record: gjallarhorn:current
@@ -37,7 +37,7 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))> 1,"alert_id","/","machine_id_hash")
+      label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))>1,"alert_id","/","machine_id_hash")
       or gjallarhorn:current{alertname="NodeMachineIdDuplicate"}and on()node_conformity_info{machine_id_hash!=""}unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up unless on(instance)node_conformity_info{machine_id_hash!=""})
     labels:
       alert_group: gjallarhorn-node-optional
@@ -78,7 +78,7 @@ groups:
       alert_group: gjallarhorn-node-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-node-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-node-optional
@@ -89,7 +89,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-node-optional
   - record: gjallarhorn:alert:last_seen
@@ -120,7 +120,7 @@ groups:
       over: '{{stripPort $labels.instance}}: swap after reboot alert cleared'
       runbook_url: /runbooks/NodeSwapWillReturn
       summary: |-
-        {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q} == 1` $labels.instance)|sortByLabel "by" -}}
+        {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q}==1` $labels.instance)|sortByLabel "by" -}}
         {{stripPort $labels.instance}}: swap will be on again after a reboot{{with $by}} (turned on by {{reReplaceAll "_" "-" (first .).Labels.by}}){{end}}. Disable it first
   - alert: NodeMachineIdDuplicate
     expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate"} and gjallarhorn:alert:lasted >= 900
@@ -136,7 +136,7 @@ groups:
       over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
       runbook_url: /runbooks/NodeMachineIdDuplicate
       summary: |-
-        {{$twins:=query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance" -}}
+        {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance" -}}
         {{range $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
   - alert: NodeNotConform
     expr: gjallarhorn:alert:value{alertname="NodeNotConform"} and gjallarhorn:alert:lasted >= 900

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-pi-optional
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi-optional"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:current
@@ -28,16 +28,14 @@ groups:
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:check
-    expr: |-
-      label_join(rpi_throttle_occurred_since_boot{condition="under_voltage"}==1 unless rpi_throttle_events_total{condition="under_voltage"}> 0,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_throttle_occurred_since_boot{condition="under_voltage"})
+    expr: label_join(rpi_throttle_occurred_since_boot{condition="under_voltage"}==1 unless rpi_throttle_events_total{condition="under_voltage"}>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_throttle_occurred_since_boot{condition="under_voltage"})
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiUnderVoltageSinceBoot
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*max by(job,instance)(rpi_clock_measured_hertz{clock="arm"})/on(job,instance)max by(job,instance)(rpi_clock_requested_hertz{clock="arm"})) < 80,"alert_id","/","job","instance")
+      label_join(floor(100*max by(job,instance)(rpi_clock_measured_hertz{clock="arm"})/on(job,instance)max by(job,instance)(rpi_clock_requested_hertz{clock="arm"}))<80,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiClockBelowRequested"}and on(job,instance)(rpi_clock_measured_hertz{clock="arm"}and on(job,instance)rpi_clock_requested_hertz{clock="arm"})
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -45,18 +43,14 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})> 75
-      or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})> 75-3)and on(job,instance)gjallarhorn:held{alertname="PiHot"} >= 600,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+      label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>75
+      or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>75-3)and on(job,instance)gjallarhorn:held{alertname="PiHot"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiHot
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
-      or on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1)and on(job,instance)gjallarhorn:held{alertname="PiSoftTempLimit"} >= 900,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiSoftTempLimit"}and on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"})
+    expr: label_join(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=80)or on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1)and on(job,instance)gjallarhorn:held{alertname="PiSoftTempLimit"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiSoftTempLimit"}and on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"})
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiSoftTempLimit
@@ -72,60 +66,50 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1
-      or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone"} < 23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone"} >= 900,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiFanGone"}and on(job,instance)(rpi_fan_expected==1)
+      or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone"}<23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone"}and on(job,instance)(rpi_fan_expected==1)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiFanGone
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max_over_time(rpi_supply_volts[5m]) < 4.8
-      or on(job,instance)(rpi_supply_volts < 4.8+0.05)and on(job,instance)gjallarhorn:held{alertname="PiSupplyLow"} >= 600,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiSupplyLow"}and on(job,instance)(rpi_supply_volts)
+      label_join(max_over_time(rpi_supply_volts[5m])<4.8
+      or on(job,instance)(rpi_supply_volts<4.8+0.05)and on(job,instance)gjallarhorn:held{alertname="PiSupplyLow"}>=600,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiSupplyLow"}and on(job,instance)(rpi_supply_volts)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiSupplyLow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_psu_max_current_amperes < 5 unless on(job,instance)rpi_usb_max_current_enabled==1,"alert_id","/","job","instance")
+      label_join(rpi_psu_max_current_amperes<5 unless on(job,instance)rpi_usb_max_current_enabled==1,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiPsuWeak"}and on(job,instance)(rpi_psu_max_current_amperes)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiPsuWeak
       severity: info
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(job,instance,cause)(rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"})==1 and on(job,instance)
-      time()-node_conformity_boot_timestamp_seconds < 3600,"alert_id","/","job","instance","cause")
-      or gjallarhorn:current{alertname="PiResetByPower"}and on(job,instance,cause)(rpi_reset_cause and on(job,instance)node_conformity_boot_timestamp_seconds)
+    expr: label_join(max by(job,instance,cause)(rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"})==1 and on(job,instance)time()-node_conformity_boot_timestamp_seconds<3600,"alert_id","/","job","instance","cause")or gjallarhorn:current{alertname="PiResetByPower"}and on(job,instance,cause)(rpi_reset_cause and on(job,instance)node_conformity_boot_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiResetByPower
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_rtc_battery_volts> 0.5 and rpi_rtc_battery_volts < 2.4,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts> 0.5)
+      label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<2.4,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiRtcCellLow
       severity: info
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(job,instance,role,source)(gjallarhorn_source_up{role="pi"})==0
-      and
-      max by(job,instance,role,source)(max_over_time(gjallarhorn_source_up{role="pi"}[1d]))==1
-      or on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0 and on(job,instance,source)gjallarhorn:held{alertname="PiSensorLost"} < 23*3600)and on(job,instance,role,source)gjallarhorn:held{alertname="PiSensorLost"} >= 600,"alert_id","/","job","instance","role","source")
-      or gjallarhorn:current{alertname="PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==1)
+    expr: label_join(max by(job,instance,role,source)(gjallarhorn_source_up{role="pi"})==0 and max by(job,instance,role,source)(max_over_time(gjallarhorn_source_up{role="pi"}[1d]))==1 or on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0 and on(job,instance,source)gjallarhorn:held{alertname="PiSensorLost"}<23*3600)and on(job,instance,role,source)gjallarhorn:held{alertname="PiSensorLost"}>=600,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==1)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiSensorLost
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,role,source)(timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})-gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})> 30,"alert_id","/","job","instance","role","source")
+      label_join(max by(job,instance,role,source)(timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})-gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})>30,"alert_id","/","job","instance","role","source")
       or gjallarhorn:current{alertname="PiSamplerStale"}and on(job,instance,role,source)(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -134,7 +118,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"PiFanGone"}and on(job,instance)(rpi_fan_expected==0)
-      or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts <= 0.5)or gjallarhorn:current{alert_group="gjallarhorn-pi-optional"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1 or gjallarhorn:current{alertname=~"PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0)
+      or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts<=0.5)or gjallarhorn:current{alert_group="gjallarhorn-pi-optional"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1 or gjallarhorn:current{alertname=~"PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0)
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_state: removed
@@ -158,7 +142,7 @@ groups:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -169,7 +153,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:last_seen

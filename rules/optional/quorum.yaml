@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-quorum-optional
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-quorum-optional"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:current
@@ -28,18 +28,14 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(quorum_members_online{role="standby"})> 0 and on(cluster)
-      max by(cluster)(quorum_voters_online) < 3
-      or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}and on(cluster)max by(cluster)(quorum_voters_online) < 3)and on(cluster)gjallarhorn:held{alertname="VoterNotPromoted"} >= 900,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="VoterNotPromoted"}and on(cluster)(quorum_voters_online and on(cluster)quorum_members_online)
+    expr: label_join(max by(cluster)(quorum_members_online{role="standby"})>0 and on(cluster)max by(cluster)(quorum_voters_online)<3 or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}and on(cluster)max by(cluster)(quorum_voters_online)<3)and on(cluster)gjallarhorn:held{alertname="VoterNotPromoted"}>=900,"alert_id","/","cluster")or gjallarhorn:current{alertname="VoterNotPromoted"}and on(cluster)(quorum_voters_online and on(cluster)quorum_members_online)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: VoterNotPromoted
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m]))) >= 4,"alert_id","/","cluster")
+      label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))>=4,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="LeaderFlapping"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -47,20 +43,14 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))> 1
-      or on(cluster)
-      max by(cluster)(quorum_leaders_claimed)> 1,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="SplitView"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
+      label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1
+      or on(cluster)max by(cluster)(quorum_leaders_claimed)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="SplitView"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: SplitView
       severity: critical
   - record: gjallarhorn:check
-    expr: |-
-      label_join(quorum_peer_up==0 and on(cluster,peer)
-      max by(cluster,peer)(quorum_peer_up)==1
-      or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition"} >= 120,"alert_id","/","job","instance","cluster","peer")
-      or gjallarhorn:current{alertname="PartialPartition"}and on(job,instance,cluster,peer)(quorum_peer_up)
+    expr: label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition"}>=120,"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition"}and on(job,instance,cluster,peer)(quorum_peer_up)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: PartialPartition
@@ -74,26 +64,20 @@ groups:
       alertname: RoleTableDiffers
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)
-      max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="RemovedNodeRunning"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
+    expr: label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RemovedNodeRunning"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: RemovedNodeRunning
       severity: warning
   - record: gjallarhorn:check
-    expr: |-
-      label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)
-      max by(cluster)(quorum_failure_domains)> 1,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="DomainNotTolerated"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
+    expr: label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)max by(cluster)(quorum_failure_domains)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="DomainNotTolerated"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: DomainNotTolerated
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))> 1,"alert_id","/","cluster")
+      label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="CertMismatch"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -101,17 +85,15 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(quorum_store_free_bytes < 256*2^20
-      or
-      quorum_store_free_bytes < 5/100*quorum_store_size_bytes,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="StoreDiskLow"}and on(job,instance)(quorum_store_free_bytes and quorum_store_size_bytes)
+      label_join(quorum_store_free_bytes<256*2^20
+      or quorum_store_free_bytes<5/100*quorum_store_size_bytes,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreDiskLow"}and on(job,instance)(quorum_store_free_bytes and quorum_store_size_bytes)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: StoreDiskLow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(quorum_store_corrupt_files> 0,"alert_id","/","job","instance")
+      label_join(quorum_store_corrupt_files>0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="StoreCorrupt"}and on(job,instance)(quorum_store_corrupt_files)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -119,7 +101,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(quorum_store_gaps> 0,"alert_id","/","job","instance")
+      label_join(quorum_store_gaps>0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="StoreGap"}and on(job,instance)(quorum_store_gaps)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -135,7 +117,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*host_aio_requests/host_aio_requests_max) >= 90,"alert_id","/","job","instance")
+      label_join(floor(100*host_aio_requests/host_aio_requests_max)>=90,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="AioExhausted"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -143,8 +125,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= 90,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="DqliteCpuHigh"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < 90)
+      label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=90,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="DqliteCpuHigh"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<90)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: DqliteCpuHigh
@@ -176,7 +158,7 @@ groups:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
       +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -187,7 +169,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:last_seen

@@ -68,3 +68,49 @@ tests:
               condition: 'backup_verify_failed_timestamp_seconds > 0'
               runbook_url: /runbooks/BackupVerifyFailed
       - {alertname: BackupVerifyFailed, eval_time: 3h, exp_alerts: []}
+
+  - name: two repositories of Velero are damaged, and repaired later
+    interval: 5m
+    input_series:
+      - {series: 'backup_damaged{job="gjallarhorn-exporter",instance="odin",target="cluster"}', values: 1x15 0x30}
+      - {series: 'backup_part_damaged{job="gjallarhorn-exporter",instance="odin",target="cluster",part="media/db"}', values: 1x15 stale}
+      - {series: 'backup_part_damaged{job="gjallarhorn-exporter",instance="odin",target="cluster",part="home/photos"}', values: 1x15 stale}
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="cluster",state="done"}', values: 1x45}
+    alert_rule_test:
+      - alertname: BackupDamaged
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/cluster\ninterval 900"
+              summary: "cluster: backup of home/photos and more is DAMAGED, it may not restore"
+              over: "cluster: damaged repository alert cleared"
+              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Claims: home/photos media/db"
+              description: "Where some files are damaged, others may be. New backups can depend on them too."
+              condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
+              runbook_url: /runbooks/BackupDamaged
+      - {alertname: BackupDamaged, eval_time: 3h, exp_alerts: []}
+
+  - name: reading back stops for days; a limit that is reached each evening is no fault
+    interval: 5m
+    input_series:
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="photos",state="denied"}', values: 1x400 stale}
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="photos",state="limit"}', values: _x401 1x499 stale}
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="photos",state="done"}', values: _x901 1x50}
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="hourly",state="limit"}', values: 1x279 stale _x9 1x279 stale _x9 1x279 stale _x9 1x90}
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="hourly",state="done"}', values: _x280 1x9 stale _x279 1x9 stale _x279 1x9 stale}
+    alert_rule_test:
+      - {alertname: BackupNotReadBack, eval_time: 71h, exp_alerts: []}
+      - alertname: BackupNotReadBack
+        eval_time: 74h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
+            exp_annotations:
+              evidence: "fault 266400 266400 BackupNotReadBack/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
+              summary: "photos: not read back for days, so damage goes unnoticed. Run gjallarhorn-exporter explain backup"
+              over: "photos: read-back alert cleared"
+              action: "See the reason: `gjallarhorn-exporter explain backup` on odin."
+              description: "The backups may be fine."
+              condition: 'backup_read_back_state{state=~"denied|limit|failed"}'
+              runbook_url: /runbooks/BackupNotReadBack
+      - {alertname: BackupNotReadBack, eval_time: 78h, exp_alerts: []}

@@ -172,7 +172,7 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         .map(|label| format!(", \"{label}\""))
         .collect();
     let healthy = matched(&names.expression(healthy)?, identity);
-    let expr = compact::lists(&format!(
+    let expr = compact::two_lines(&format!(
         "label_join({fault}, \"alert_id\", \"/\"{id})\nor {seen} {healthy}"
     ));
     let labels = [

@@ -19,8 +19,8 @@ pub(crate) fn expression(text: &str) -> String {
 
 /// An expression with fewer spaces between its parts. Prometheus formats it anew for its pages.
 pub(crate) fn lists(expression: &str) -> String {
-    const NONE_AFTER: [&str; 7] = [",", "*", "/", "+", "-", "^", "=="];
-    const NONE_BEFORE: [&str; 8] = ["> ", "(", "*", "/", "+", "-", "^", "=="];
+    const NONE_AFTER: [&str; 9] = [",", "*", "/", "+", "-", "^", "=", ">", "<"];
+    const NONE_BEFORE: [&str; 9] = [">", "<", "(", "*", "/", "+", "-", "^", "=="];
     let expression = expression
         .replace("\nand ", " and ")
         .replace("\nunless ", " unless ")
@@ -79,9 +79,21 @@ pub(crate) fn template(text: &str) -> String {
         (" | value", "|value"),
         (" | label", "|label"),
     ];
-    spaces
-        .iter()
-        .fold(text, |text, (long, short)| text.replace(long, short))
+    spaces.iter().fold(queries(&text), |text, (long, short)| {
+        text.replace(long, short)
+    })
+}
+
+/// A template with fewer spaces in its queries.
+fn queries(text: &str) -> String {
+    const START: &str = "query (printf `";
+    let compact = |part: &str| match part.split_once('`') {
+        Some((query, rest)) => format!("{START}{}`{rest}", lists(query)),
+        None => format!("{START}{part}"),
+    };
+    let mut parts = text.split(START);
+    let first = parts.next().unwrap_or_default().to_owned();
+    first + &parts.map(compact).collect::<String>()
 }
 
 #[cfg(test)]
@@ -101,6 +113,10 @@ mod tests {
         assert_eq!(
             lists("0 * a{b=\"} or (\"} or (c == 1) and d"),
             "0*a{b=\"} or (\"}or(c==1)and d"
+        );
+        assert_eq!(
+            template("`a > b` {{ query (printf `a > %f` 1.0) }}"),
+            "`a > b` {{query (printf `a>%f` 1.0)}}"
         );
         assert_eq!(
             template("{{ if .A -}} a {{- else -}} b {{ end }} c"),

@@ -3,7 +3,7 @@ kind: Kustomization
 metadata: {name: offsite, namespace: flux-system}
 spec:
   path: ./parts/offsite
-  dependsOn: [{name: sealed-secrets}, {name: velero}]
+  dependsOn: [{name: sealed-secrets}, {name: velero}, {name: gjallarhorn}]
   sourceRef: {kind: GitRepository, name: flux-system}
   prune: true
   wait: true

@@ -74,6 +74,20 @@ backup:
   resources:
     requests: {cpu: 10m, memory: 24Mi}
     limits: {memory: 128Mi}
+  # A CronJob in Velero's namespace that verifies its repositories with kopia: docs/backup/read-back.md in the sources.
+  veleroVerify:
+    # Turns it on: the Secret with Velero's credentials for S3, such as [cloud-credentials]. Then those that single locations name.
+    secrets: []
+    namespace: velero
+    # In UTC.
+    schedule: 0 12 * * *
+    # How many of the files are read each time. Whether their blobs exist is checked for all.
+    percent: 5
+    image: kopia/kopia:0.23.1
+    kubectlImage: alpine/kubectl:1.33.4
+    nodeSelector: {}
+    resources:
+      requests: {cpu: 100m, memory: 256Mi}
 
 # Receives alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram.
 router:

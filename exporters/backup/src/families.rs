@@ -90,17 +90,19 @@ families! {
     pub VERIFIED = gauge "backup_verified_timestamp_seconds" Seconds [target, item];
     /// When the stored data failed its newest verification. No series if that one was good.
     pub VERIFY_FAILED = gauge "backup_verify_failed_timestamp_seconds" Seconds [target, item];
-    /// When stored data was last read and was intact: a sample that the exporter read, or a
-    /// verification that a job reported. 0 if never.
+    /// When stored data was last read and was intact: a sample that the exporter read, a scrub, or
+    /// a verification that a job reported. For Velero, the oldest of its claims. 0 if never.
     pub READ_BACK = gauge "backup_read_back_timestamp_seconds" Seconds [target, item];
-    /// 1 for whether the exporter has read the newest snapshots back, or why not. Only for restic
+    /// 1 for whether the newest backups were read back, or why not. For Velero, ZFS, and restic
     /// with a password.
     pub READ_BACK_STATE = gauge "backup_read_back_state" None [target, state: Progress::WORDS];
     /// What counts against `read-back-per-day` since 00:00 UTC.
     pub READ_BACK_BYTES = gauge "backup_read_back_today_bytes" Bytes [target];
-    /// 1 if reading back found an index, a pack, a tree or a chunk that is damaged or gone. No
-    /// series until it was read back.
+    /// 1 if reading back found that a part of a repository is damaged or gone. No series until it
+    /// was read back.
     pub DAMAGED = gauge "backup_damaged" None [target];
+    /// 1 for each claim in a damaged repository of Velero.
+    pub PART_DAMAGED = gauge "backup_part_damaged" None [target, part];
     /// Since when a backup has been running. No series while none is.
     pub RUNNING_SINCE = gauge "backup_running_since_timestamp_seconds" Seconds [target, item];
     /// The time of the newest backup that is dated more than ten minutes in the future. It counts
@@ -143,6 +145,9 @@ families! {
     /// The moment that a restore of the newest copy of a claim or dataset brings back. A copy on
     /// other disks goes before any other.
     pub DATA_COPY = gauge "backup_data_copy_timestamp_seconds" Seconds [type: DataType::WORDS, data, target, tool: KINDS, place: Location::WORDS];
+    /// When a copy of a claim or dataset was last read and was intact. 0 if never, or if it is
+    /// damaged now. No series for data that needs no backup.
+    pub DATA_READ_BACK = gauge "backup_data_read_back_timestamp_seconds" Seconds [type: DataType::WORDS, data];
     /// Bytes in a dataset, or in a claim that is one, before compression.
     pub DATA_SIZE = gauge "backup_data_size_bytes" Bytes [type: DataType::WORDS, data];
     /// When the last copy of a claim expires, if no new one is expected before. Otherwise 0. No

@@ -177,6 +177,9 @@ fn damage(target: &Shown<'_>, out: &mut SnapshotBuilder) {
                 1_u64,
             );
             out.push_some(&family::DAMAGED, [target.name], read_back.is_damaged());
+            for claim in &read_back.damaged_claims {
+                out.push(&family::PART_DAMAGED, [target.name, claim], 1_u64);
+            }
         }
     }
 }
@@ -186,7 +189,11 @@ fn whole(target: &Shown<'_>, out: &mut SnapshotBuilder) {
         out.push_some(
             &family::READ_BACK_BYTES,
             [target.name],
-            target.state.read_back.as_ref().map(|read| read.bytes_today),
+            target
+                .state
+                .read_back
+                .as_ref()
+                .and_then(|read| read.bytes_today),
         );
         out.push_some(
             &family::STALE_LOCKS,

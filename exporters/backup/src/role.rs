@@ -172,7 +172,7 @@ impl Backup {
         source.look_for(&|| {
             self.coverage
                 .as_ref()
-                .map(|coverage| coverage.wanted())
+                .map(|coverage| coverage.wanted(&target.name))
                 .unwrap_or_default()
         });
         let mut reading = source.read(utc(now))?;

@@ -255,18 +255,14 @@ impl PoolHistory {
     }
 
     fn update(&mut self, report: &Pool) {
-        let finished = report
-            .scan
-            .as_ref()
-            .filter(|scan| scan.result == ScanResult::Finished);
-        match finished {
-            Some(scan) if scan.function == ScanFunction::Scrub && has_read_all(scan, report) => {
-                self.scrubbed(scan)
-            }
-            Some(scan) if scan.function == ScanFunction::Resilver => {
-                self.resilver = self.resilver.max(scan.end)
-            }
-            _ => {}
+        if let Some(scan) = report.complete_scrub() {
+            self.scrubbed(scan);
+        }
+        if let Some(scan) = &report.scan
+            && scan.result == ScanResult::Finished
+            && scan.function == ScanFunction::Resilver
+        {
+            self.resilver = self.resilver.max(scan.end);
         }
         let rebuilds = report.tops().iter().filter_map(|top| top.rebuild.as_ref());
         let ended = rebuilds
@@ -287,22 +283,4 @@ impl PoolHistory {
             });
         }
     }
-}
-
-/// Whether a scrub has read all data, unlike `zpool scrub -C` and one of a range of dates. The
-/// kernel does not say so, and a complete one also reads less than was allocated at its start: not
-/// what was freed meanwhile, and not what a checkpoint holds.
-fn has_read_all(scan: &Scan, pool: &Pool) -> bool {
-    /// What even an empty pool has allocated for blocks that are being freed, in bytes.
-    const OVERHEAD: u64 = 4 << 20;
-    let Some((issued, total)) = scan.issued.zip(scan.total) else {
-        return true;
-    };
-    let allocated = pool.space().map_or(total, |(_, now)| now.min(total));
-    let held = pool
-        .checkpoint
-        .as_ref()
-        .and_then(|checkpoint| checkpoint.space)
-        .unwrap_or(0);
-    issued.saturating_add(OVERHEAD) >= allocated.saturating_sub(held) / 5 * 4
 }

@@ -83,6 +83,8 @@ groups:
         $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
       failed_parts: >-
         query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"
+      damaged_claims: >-
+        query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part"
       name_failed_parts: >-
         {{ with ${failed_parts} }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
       # `$files`: the newest backup has some.
@@ -338,8 +340,8 @@ groups:
         identity: [job, instance, target]
         # What reading back has found is over only when reading back says so.
         healthy: |-
-          backup_unreadable_snapshots
-          unless on (job, instance, target) (backup_read_back_state unless on (job, instance, target) backup_damaged)
+          backup_damaged
+          or backup_unreadable_snapshots unless on (job, instance, target) backup_read_back_state
         removed: |-
           ${target_gone}
           or ${open} and on (job, instance, target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"})
@@ -348,15 +350,41 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.target }}: {{ if eq $value 0.0 }}repository is DAMAGED, some files cannot be restored
-            {{- else }}{{ $value }} snapshot{{ if gt $value 1.0 }}s{{ end }} cannot be read, the disk may be failing{{ end }}. Run restic check
+            {{ $labels.target }}: {{ with ${damaged_claims} -}}
+            backup of {{ reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }} is DAMAGED, it may not restore
+            {{- else }}{{ if eq $value 0.0 }}repository is DAMAGED, some files cannot be restored
+            {{- else }}{{ $value }} snapshot{{ if gt $value 1.0 }}s{{ end }} cannot be read, the disk may be failing{{ end }}. Run restic check{{ end }}
           over: >-
             {{ $labels.target }}: damaged repository alert cleared
           action: >-
-            See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. Then `restic check`.
+            See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            {{- with ${damaged_claims} }} Claims:{{ range . }} {{ .Labels.part }}{{ end }}{{ else }} Then `restic check`.{{ end }}
           description: >-
             Where some files are damaged, others may be. New backups can depend on them too.
           runbook_url: /runbooks/BackupDamaged
+
+      - alert: BackupNotReadBack
+        # A limit that is reached each evening is over at midnight.
+        for: 72h
+        expr: group by (job, instance, target) (backup_read_back_state{state=~"denied|limit|failed"})
+        condition: backup_read_back_state{state=~"denied|limit|failed"}
+        identity: [job, instance, target]
+        healthy: backup_read_back_state{state="done"}
+        removed: |-
+          ${target_gone}
+          or ${open} and on (job, instance, target) (backup_read_back_state{state="off"} or backup_target_info{method="file-time"})
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: not read back for days, so damage goes unnoticed. Run gjallarhorn-exporter explain backup
+          over: >-
+            {{ $labels.target }}: read-back alert cleared
+          action: >-
+            See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+          description: >-
+            The backups may be fine.
+          runbook_url: /runbooks/BackupNotReadBack
 
       - alert: BackupScheduleRemoved
         # Flux, Argo CD or Helm may delete a schedule and create it again. The value is the seconds since it is gone.
@@ -607,7 +635,7 @@ groups:
         {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool" }}its copies are on the same pool
         {{- else if eq $labels.reason "excluded" }}{{ or $labels.target "the backup" }} excludes it
-        {{- else if eq $labels.reason "part" }}its backup is empty or failed
+        {{- else if eq $labels.reason "part" }}its backup is partial or failed
         {{- else if eq $labels.reason "not-replicated" }}it is not replicated with its parent
         {{- else }}no watched backup includes it{{ end }}
       mark_as_scratch: >-
@@ -623,7 +651,10 @@ groups:
         while: ${not_covered}
         identity: [job, instance, type, data]
         healthy: ${covered}
-        removed: ${data_gone}
+        # After `usual-since`, a part of it is no longer `dropped`.
+        removed: |-
+          ${data_gone}
+          or ${open} and on (job, instance, type, data) backup_data_state{state="unknown",reason="part"}
         labels:
           severity: warning
         annotations:

@@ -11,6 +11,7 @@ mod drill;
 mod kopia;
 pub(crate) mod kubernetes;
 mod minio;
+mod rsync;
 mod velero;
 
 use std::fs::{self, Permissions};

@@ -9,6 +9,7 @@ mod documents;
 mod first_day;
 mod install;
 mod libzetta;
+mod read_back;
 mod record;
 mod replication;
 mod smart;

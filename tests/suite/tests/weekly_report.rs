@@ -107,6 +107,18 @@ fn prometheus(further: &[(&str, &str, u64, u64)]) -> Result<Prometheus> {
             0,
         ),
         (
+            "backup_data_read_back_timestamp_seconds",
+            r#"instance="odin",data="tank/photos""#,
+            now - 2 * DAY,
+            0,
+        ),
+        (
+            "backup_data_read_back_timestamp_seconds",
+            r#"instance="odin",data="home/db""#,
+            now - 36 * DAY,
+            0,
+        ),
+        (
             "rpi_temperature_celsius",
             r#"instance="pi-1",sensor="soc""#,
             55,
@@ -154,6 +166,7 @@ fn a_healthy_week() -> Result<()> {
     let parts = [
         "✅ Weekly report: nothing open, nothing rang",
         "tank on odin: 62% full (60% a week ago), scrubbed 12 days ago",
+        "odin: 1 of 2 read back in 35 days, not home/db",
         "photos on odin: made 5 h ago, read back 2 days ago",
         "pi-2: up to 71 °C",
     ];

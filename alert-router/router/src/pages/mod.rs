@@ -19,6 +19,7 @@ pub(crate) mod muted;
 mod notice;
 pub(crate) mod overview;
 pub mod problems;
+pub(crate) mod read_back;
 pub mod runbooks;
 mod senders;
 pub mod signed;

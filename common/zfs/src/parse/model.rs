@@ -325,6 +325,29 @@ impl Pool {
         self.root.as_ref().map_or(&[], |root| &root.children)
     }
 
+    /// The last scan, if it is a scrub that has read all data, unlike `zpool scrub -C` and one of a
+    /// range of dates. The kernel does not say so, and a complete one also reads less than was
+    /// allocated at its start: not what was freed meanwhile, and not what a checkpoint holds.
+    #[must_use]
+    pub fn complete_scrub(&self) -> Option<&Scan> {
+        /// What even an empty pool has allocated for blocks that are being freed, in bytes.
+        const OVERHEAD: u64 = 4 << 20;
+        let scan = self.scan.as_ref()?;
+        if scan.function != ScanFunction::Scrub || scan.result != ScanResult::Finished {
+            return None;
+        }
+        let Some((issued, total)) = scan.issued.zip(scan.total) else {
+            return Some(scan);
+        };
+        let allocated = self.space().map_or(total, |(_, now)| now.min(total));
+        let checkpoint = self.checkpoint.as_ref();
+        let held = checkpoint.and_then(|one| one.space).unwrap_or(0);
+        if issued.saturating_add(OVERHEAD) < allocated.saturating_sub(held) / 5 * 4 {
+            return None;
+        }
+        Some(scan)
+    }
+
     /// Whether a scan, rebuild, removal or expansion is running or paused.
     #[must_use]
     pub fn is_at_work(&self) -> bool {

@@ -12,7 +12,9 @@ use nix::errno::Errno;
 
 use super::kernel::{Kernel, refusal};
 use super::machine::Machine;
+use crate::parse::config;
 use crate::parse::listing::{self, Entry};
+use crate::parse::model::Pool;
 use crate::parse::properties::{Properties, newest_bookmark, properties};
 use crate::parse::reply::Reply;
 
@@ -56,6 +58,14 @@ pub trait Ask: Send {
     fn newest_bookmark(&mut self, _name: &str) -> Result<Option<u64>, Failure> {
         Ok(None)
     }
+
+    /// The status of a pool; `None` if it is not told.
+    ///
+    /// # Errors
+    /// It cannot be asked, or did not answer in time.
+    fn pool(&mut self, _name: &str) -> Result<Option<Pool>, Failure> {
+        Ok(None)
+    }
 }
 
 /// One child process for several threads, which ask in turn.
@@ -76,6 +86,11 @@ impl Ask for Arc<Mutex<Kernel>> {
     fn newest_bookmark(&mut self, name: &str) -> Result<Option<u64>, Failure> {
         Ok(if_told(lock(self).bookmarks(name, DEADLINE))?
             .and_then(|reply| newest_bookmark(&reply.packed)))
+    }
+
+    fn pool(&mut self, name: &str) -> Result<Option<Pool>, Failure> {
+        let reply = if_told(lock(self).pool_stats(name, DEADLINE))?;
+        Ok(reply.and_then(|reply| config::reply(&reply.packed).ok()))
     }
 }
 
@@ -167,6 +182,15 @@ impl Datasets {
     pub fn newest_bookmark(&mut self, name: &str) -> Result<Option<u64>, Failure> {
         self.check(name)?;
         self.kernel.newest_bookmark(name)
+    }
+
+    /// As [`Ask::pool`].
+    ///
+    /// # Errors
+    /// As [`Datasets::properties`].
+    pub fn pool(&mut self, name: &str) -> Result<Option<Pool>, Failure> {
+        self.check(name)?;
+        self.kernel.pool(name)
     }
 
     /// The machine that has the datasets.

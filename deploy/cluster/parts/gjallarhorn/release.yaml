@@ -23,5 +23,19 @@ spec:
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-1.alertmanager-operated.monitoring:9093
     # Rules for node_exporter, kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
     monitoring: {namespace: monitoring, rules: {house: [hosts, kubernetes, certificates, gitops, stores, watchers]}}
-    # Remove the # when the parts velero and offsite run. Then you are notified if a backup is late.
-    # backup: {enabled: true, config: {targets: {cluster: {velero: {}, pool: tank}, offsite: {cronjobs: {selector: backup=yes}}}}}
+    # Uncomment this when the parts velero and offsite run: see README.md.
+    # Then you are notified if a backup is late or damaged.
+    # backups: backup:
+      # backups: enabled: true
+      # backups: secrets: [restic]
+      # backups: veleroVerify: {secrets: [minio]}
+      # backups: config:
+        # backups: targets:
+          # backups: cluster: {velero: {}, pool: tank}
+          # backups: offsite: {cronjobs: {selector: backup=yes}}
+          # backups: restic:
+            # backups: offsite: true
+            # backups: restic:
+              # backups: repository: s3:https://s3.example.net/home
+              # backups: password-file: /etc/gjallarhorn/secrets/restic/password
+              # backups: credentials-file: /etc/gjallarhorn/secrets/restic/credentials

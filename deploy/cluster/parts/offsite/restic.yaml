@@ -1,4 +1,4 @@
-# An example: an encrypted backup in another house. It runs on the node with the pool. Gjallarhorn finds it by the label `backup`.
+# An encrypted backup in another house, of every claim of the class `zfs` and of the photos. It runs on the node with the pool.
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: restic, namespace: velero, labels: {backup: "yes"}}
@@ -16,17 +16,17 @@ spec:
           containers:
             - name: restic
               image: restic/restic:0.18.0
-              command: [sh, -ec]
-              # Velero's backups in MinIO are copied too, after they were made at 01:00.
-              args:
-                - |
-                  restic cat config >/dev/null 2>&1 || restic init
-                  restic backup --host home /data
-                  restic forget --keep-daily 7 --keep-weekly 5 --keep-monthly 12 --prune
+              # MinIO's claim is among them, with the backups that Velero made at 01:00.
+              command: [sh, /script/restic.sh, tank/kubernetes, /tank/photos]
+              env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
               envFrom: [{secretRef: {name: restic}}]
+              # It makes snapshots, and mounts them.
+              securityContext: {privileged: true}
               volumeMounts:
-                - {name: photos, mountPath: /data/photos, readOnly: true}
-                - {name: minio, mountPath: /data/minio, readOnly: true}
+                - {name: photos, mountPath: /tank/photos, readOnly: true}
+                - {name: host, mountPath: /host, readOnly: true, mountPropagation: HostToContainer}
+                - {name: script, mountPath: /script}
           volumes:
-            - {name: photos, hostPath: {path: /tank/photos, type: Directory}}
-            - {name: minio, persistentVolumeClaim: {claimName: minio}}
+            - {name: photos, hostPath: {path: /tank/photos, type: DirectoryOrCreate}}
+            - {name: host, hostPath: {path: /, type: Directory}}
+            - {name: script, configMap: {name: offsite}}

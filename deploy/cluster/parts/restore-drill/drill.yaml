@@ -1,7 +1,10 @@
-# Once a month: restore the test claim, and compare it. The label names the Schedule, for the script and for Gjallarhorn.
+# Once a month: restore the test claim, and compare it. The labels name the Schedule, and the namespace of that claim.
 apiVersion: batch/v1
 kind: CronJob
-metadata: {name: restore-drill, namespace: velero, labels: {gjallarhorn/verifies: &schedule nightly}}
+metadata:
+  name: restore-drill
+  namespace: velero
+  labels: {gjallarhorn/verifies: &schedule nightly, gjallarhorn/restores: restore-drill}
 spec:
   schedule: 0 11 2 * *
   timeZone: Etc/UTC

@@ -37,7 +37,7 @@ metadata:
   labels: {{- include "gjallarhorn.labels" $scope | nindent 4 }}
 rules:
   - apiGroups: [velero.io]
-    resources: [schedules, backups, backupstoragelocations, podvolumebackups, datauploads]
+    resources: [schedules, backups, backupstoragelocations, backuprepositories, podvolumebackups, datauploads]
     verbs: [get, list]
   - apiGroups: [batch]
     resources: [cronjobs, jobs]

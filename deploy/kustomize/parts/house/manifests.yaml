@@ -93,8 +93,8 @@ spec:
     -
       name: gjallarhorn-house-watchers
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])
-          >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])>=0
+          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
@@ -115,7 +115,7 @@ spec:
         labels: {}
         record: gjallarhorn:last
       - expr: |-
-          label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)> 86400,"alert_id","/","exported_namespace","namespace","name")
+          label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)>86400,"alert_id","/","exported_namespace","namespace","name")
           or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-house-certificates
@@ -127,10 +127,20 @@ spec:
           alert_group: gjallarhorn-house-certificates
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join((max by(job,instance,device)((max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))> min_over_time(max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))[1d:2m]))*on(job,instance,alert_subject)group_left(device)topk by(job,instance,alert_subject)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))or smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}> min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])unless on(job,instance,device)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})
-          or gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,device,alert_subject)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
+      - expr: label_join((max by(job,instance,device)((max by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))>min_over_time(max
+          by(job,instance,alert_subject,attribute_id)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")))[1d:2m]))*on(job,instance,alert_subject)group_left(device)topk
+          by(job,instance,alert_subject)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))or
+          smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}>min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])unless
+          on(job,instance,device)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)"))*on(job,instance,device)group_left(serial)(topk
+          by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and
+          on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})))*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or
+          0*smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})^0,"alert_id","/","job","instance","device")or
+          gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and
+          on(job,instance,device)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})or
+          gjallarhorn:current{alertname="DiskBadSectors"}and on(job,instance,device,alert_subject)smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
         labels:
           alert_group: gjallarhorn-house-disks
           alertname: DiskBadSectors
@@ -139,15 +149,14 @@ spec:
       - expr: gjallarhorn:current{alert_group="gjallarhorn-house-disks"}and on(job,instance)smartctl_device
           unless on(job,instance,alert_subject)label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless
           on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count
-          by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
+          by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
         labels:
           alert_group: gjallarhorn-house-disks
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
           label_join(group by(exported_namespace,name)(flux_resource_info{ready="False",suspended!="True"}or gotk_resource_info{ready="False",suspended!="true"})
-          or on(exported_namespace,name)(group by(exported_namespace,name)(flux_resource_info{ready="Unknown",suspended!="True"}or gotk_resource_info{ready="Unknown",suspended!="true"}))and on(exported_namespace,name)gjallarhorn:held{alertname="FluxStuck"} >= 1800,"alert_id","/","exported_namespace","name")
-          or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
+          or on(exported_namespace,name)(group by(exported_namespace,name)(flux_resource_info{ready="Unknown",suspended!="True"}or gotk_resource_info{ready="Unknown",suspended!="true"}))and on(exported_namespace,name)gjallarhorn:held{alertname="FluxStuck"}>=1800,"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
         labels:
           alert_group: gjallarhorn-house-gitops
           alertname: FluxStuck
@@ -189,46 +198,46 @@ spec:
           last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max
           by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or
           0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]
-          offset 15s))and on(job,instance)((node_vmstat_oom_kill> 0) != last_over_time(node_vmstat_oom_kill[15m]
-          offset 15s)or(host_oom_kills_total> 0) != last_over_time(host_oom_kills_total[15m]
+          offset 15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m]
+          offset 15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m]
           offset 15s)))[15m:15s])
         record: gjallarhorn:term:memory_at_kills
       - expr: |-
-          label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1-90/100) < 20
-          or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*(1-90/100)) < 1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}
-          or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes
-          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))
-          or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+          label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-90/100)<20
+          or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostDiskFilling
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files)) < 5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}
-          or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes
-          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free))
-          or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
+      - expr: label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or
+          host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files))<5)*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4
+          and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or
+          label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or
+          label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2
+          and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes
+          or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or
+          gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes
+          or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free
+          and node_filesystem_files or host_filesystem_files_free))or gjallarhorn:current{alertname="HostInodesLow"}and
+          on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files
+          or host_filesystem_files_free)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostInodesLow
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m
-          or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
+          label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostRebootLoop
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)) < 5,"alert_id","/","job","instance")
+          label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<5,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
         labels:
           alert_group: gjallarhorn-house-hosts
@@ -236,53 +245,48 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 and on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
-          or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 and on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)((node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m))
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostOutOfMemory
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0 unless on(job,instance)gjallarhorn:term:memory_at_kills < 10,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
-          or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
+          label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))>0 unless on(job,instance)gjallarhorn:term:memory_at_kills<10,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="HostMemoryLimitReached"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostMemoryLimitReached
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))> 0,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
+          label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))>0,"alert_id","/","job","instance")
+          or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: EccUncorrected
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))> 10,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"} < 3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
+          label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))>10,"alert_id","/","job","instance")
+          or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: EccCorrected
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius> 40) < 130)-5)
-          or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius> 40) < 130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"} >= 600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")
-          or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
-          or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+          label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5)
+          or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"}>=600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostTooHot
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds >= 16),"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1
-          or node_timex_maxerror_seconds < 16)
+          label_join(max by(job,instance)(node_timex_sync_status==0 and node_timex_maxerror_seconds>=16),"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="HostClockNotSynced"}and on(job,instance)(node_timex_sync_status==1 or node_timex_maxerror_seconds<16)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostClockNotSynced
@@ -297,10 +301,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000
-          or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <= max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"} < 6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"} >= 900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))
-          or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)
+          label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000
+          or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<=max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"}<6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"}>=900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)
         labels:
           alert_group: gjallarhorn-house-hosts
           alertname: HostLinkSlow
@@ -330,8 +332,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas> 0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas> 0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled> 0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
-          or(label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))> 0)
+          label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas>0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas>0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled>0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
+          or(label_replace(gjallarhorn:current{alertname="AppDown"}>=900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))>0)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: AppDown
@@ -345,58 +347,68 @@ spec:
           alertname: AppUpdateFailed
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)
-          (increase(kube_pod_container_status_restarts_total[15m])> 0 and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")
-          or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
+      - expr: label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and
+          on(namespace,pod)(increase(kube_pod_container_status_restarts_total[15m])>0 and
+          on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk
+          by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")or
+          gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info
+          and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: AppOutOfMemory
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 5/100 and kubelet_volume_stats_available_bytes < 10*2^30)unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-          or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 1.2*5/100 and kubelet_volume_stats_available_bytes < 1.2*10*2^30))and on(namespace,persistentvolumeclaim)gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
-          or gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
+      - expr: label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes
+          unless kubelet_volume_stats_used_bytes==0)<5/100 and kubelet_volume_stats_available_bytes<10*2^30)unless
+          on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or
+          last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))or
+          on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes
+          unless kubelet_volume_stats_used_bytes==0)<1.2*5/100 and kubelet_volume_stats_available_bytes<1.2*10*2^30))and
+          on(namespace,persistentvolumeclaim)gjallarhorn:held{alertname="VolumeFull"}>=300,"alert_id","/","namespace","persistentvolumeclaim")or
+          gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes
+          and kubelet_volume_stats_capacity_bytes)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: VolumeFull
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time> kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless kube_cronjob_spec_suspend==1)unless(max by(namespace,cronjob)(kube_cronjob_status_active> 0 and time()-kube_cronjob_status_last_schedule_time < 64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or changes(kube_cronjob_status_last_schedule_time[6h])> 1)),"alert_id","/","namespace","cronjob")
-          or gjallarhorn:current{alertname="CronJobFailing"}and on(namespace,cronjob)(kube_cronjob_status_last_successful_time >= kube_cronjob_status_last_schedule_time)
+      - expr: label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time>kube_cronjob_status_last_successful_time
+          or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless
+          kube_cronjob_spec_suspend==1)unless(max by(namespace,cronjob)(kube_cronjob_status_active>0
+          and time()-kube_cronjob_status_last_schedule_time<64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or
+          changes(kube_cronjob_status_last_schedule_time[6h])>1)),"alert_id","/","namespace","cronjob")or
+          gjallarhorn:current{alertname="CronJobFailing"}and on(namespace,cronjob)(kube_cronjob_status_last_successful_time>=kube_cronjob_status_last_schedule_time)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: CronJobFailing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))> 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))> 0.2,"alert_id","/")
-          or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total and on()coredns_dns_responses_total offset 3m)
+      - expr: label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))>10
+          and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))>0.2,"alert_id","/")or
+          gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total
+          and on()coredns_dns_responses_total offset 3m)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: ClusterDnsFailing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on()kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)"))> 0
+          gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on()kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)"))>0
           or gjallarhorn:current{alertname=~"CronJobFailing"}and on()kube_pod_info unless on(namespace,cronjob)kube_cronjob_spec_suspend==0 or gjallarhorn:current{alertname=~"VolumeFull"}and on()kube_pod_info unless on(namespace,persistentvolumeclaim)kube_persistentvolumeclaim_info or gjallarhorn:current{alertname=~"AppOutOfMemory"}and on()kube_pod_info unless on(namespace,pod)kube_pod_info or gjallarhorn:current{alertname=~"KubeNodeDown"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"KubeNodeEvicting"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")unless on(instance)label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"ClusterDnsFailing"}and on()up unless on()(up and on(job)present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes) < 5
-          or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes) < 5+1)and on(job)gjallarhorn:held{alertname="MinioFull"} >= 1800,"alert_id","/","job")
-          or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
+          label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5
+          or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<5+1)and on(job)gjallarhorn:held{alertname="MinioFull"}>=1800,"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
         labels:
           alert_group: gjallarhorn-house-stores
           alertname: MinioFull
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)> 0,"alert_id","/","job")
+          label_join(max by(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)>0,"alert_id","/","job")
           or gjallarhorn:current{alertname="MinioDriveOffline"}and on(job)(minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count)
         labels:
           alert_group: gjallarhorn-house-stores
@@ -417,10 +429,9 @@ spec:
           alertname: ConfigRejected
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance)(up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})==0 unless on(job)up{job=~"kubelet|apiserver"}==1
-          or on(job,instance)(up==0)and on(job,instance)gjallarhorn:held{alertname="ScrapeFailing"} >= 900,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="ScrapeFailing"}and on(job,instance)(up)
+      - expr: label_join(max by(job,instance)(up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})==0
+          unless on(job)up{job=~"kubelet|apiserver"}==1 or on(job,instance)(up==0)and on(job,instance)gjallarhorn:held{alertname="ScrapeFailing"}>=900,"alert_id","/","job","instance")or
+          gjallarhorn:current{alertname="ScrapeFailing"}and on(job,instance)(up)
         labels:
           alert_group: gjallarhorn-house-watchers
           alertname: ScrapeFailing
@@ -442,7 +453,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
           +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
@@ -454,7 +465,7 @@ spec:
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"},"alert_state","no_data","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
@@ -490,7 +501,7 @@ spec:
             alert cleared'
           runbook_url: /runbooks/CertificateNotRenewed
           summary: |-
-            {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q} > 0) - time()) / 86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end -}}
+            {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end -}}
             . Run kubectl get challenges -A
         expr: gjallarhorn:alert:value{alertname="CertificateNotRenewed"} and gjallarhorn:alert:lasted
           >= 3600
@@ -839,7 +850,7 @@ spec:
           runbook_url: /runbooks/HostLinkSlow
           summary: |-
             {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d]) or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
+            {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
         expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -906,11 +917,11 @@ spec:
             .Labels.since)}}{{end}}'
           nodes: |-
             {{$pods:=printf `namespace=%q,pod=~"%s-([0-9]+|[a-z0-9]+-[a-z0-9]{5})"` $labels.namespace $labels.app -}}
-            {{range query (printf `group by (node) (last_over_time(kube_pod_info{%s}[7d]) and on (pod) last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d])) and on (node) (min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m]) == 0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m]) == 1 or max_over_time(kube_node_spec_unschedulable[15m]) == 1)` $pods $pods)}}{{.Labels.node}} {{end}}
+            {{range query (printf `group by(node)(last_over_time(kube_pod_info{%s}[7d])and on(pod)last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{%s}[7d]))and on(node)(min_over_time(kube_node_status_condition{condition="Ready",status="true"}[15m])==0 or max_over_time(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}[15m])==1 or max_over_time(kube_node_spec_unschedulable[15m])==1)` $pods $pods)}}{{.Labels.node}} {{end}}
           over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
           runbook_url: /runbooks/AppDown
           summary: |-
-            {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
+            {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1,count by(reason)(kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}==1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
             . Run kubectl -n {{$labels.namespace}} get pods
         expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted
           >= 900
@@ -998,7 +1009,7 @@ spec:
           over: '{{$labels.namespace}}/{{$labels.cronjob}}: failing job alert cleared'
           runbook_url: /runbooks/CronJobFailing
           summary: |-
-            {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time() - max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q})) / 3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
+            {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time()-max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q}))/3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
             . Run kubectl -n {{$labels.namespace}} get jobs
         expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted
           >= 21600

@@ -223,8 +223,8 @@ spec:
     -
       name: gjallarhorn-watching
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])
-          >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0
+          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
@@ -263,13 +263,8 @@ spec:
       - expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
         record: gjallarhorn:term:assessed
       - expr: |-
-          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 10/100) < 2
-          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 1.1*10/100) < 1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"} >= 300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}
-          or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-          or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
-          or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
-          or(label_replace(gjallarhorn:current{alertname="HostDiskFull"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
-          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
+          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFull
@@ -283,10 +278,14 @@ spec:
           alertname: HostDiskReadOnly
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4) % 4> 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)
-          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
+      - expr: label_join((group by(job,instance,device)(smartctl_device_smart_status==0
+          or floor(smartctl_device_critical_warning/4) % 4>0 or smartctl_device_available_spare<smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk
+          by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and
+          on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")or
+          gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials
+          and on(job,instance,device)gjallarhorn:term:assessed)or gjallarhorn:current{alertname="DiskFailing"}and
+          on(job,instance,device,alert_subject)gjallarhorn:term:assessed
         labels:
           alert_group: gjallarhorn-hosts
           alertname: DiskFailing
@@ -294,7 +293,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-          or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
+          or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
         labels:
           alert_group: gjallarhorn-hosts
           alert_state: removed
@@ -303,10 +302,13 @@ spec:
         record: gjallarhorn:term:websites
       - expr: max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
         record: gjallarhorn:term:certificate_days
-      - expr: |-
-          label_join((time()-house_filesystem_last_error_timestamp_seconds < 86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))
-          or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
+      - expr: label_join((time()-house_filesystem_last_error_timestamp_seconds<86400)*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or
+          0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")or
+          gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and
+          on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))or
+          gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds
+          or house_filesystem_errors==0)
         labels:
           alert_group: gjallarhorn-house
           alertname: DiskErrors
@@ -320,19 +322,20 @@ spec:
           alertname: EccNotReported
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")
-          or gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+      - expr: label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or
+          nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")or
+          gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status
+          or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: MainsLost
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1
-          and
-          max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")
-          or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+      - expr: label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or
+          nut_ups_status{status="LB"})==1 and max by(ups)(house_ups_status{status="OB"}or
+          network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")or
+          gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or
+          network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsBatteryLow
@@ -354,51 +357,48 @@ spec:
           alertname: UpsSilent
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-          unless
-          max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")
-          or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
+      - expr: label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
+          unless max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")or
+          gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or
+          probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or
+          probe_success{layer="internet"})==1)
         labels:
           alert_group: gjallarhorn-house
           alertname: GatewayDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0
-          unless
-          max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-          or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
-          or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
+      - expr: label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0
+          unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
+          or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and
+          on()gjallarhorn:held{alertname="InternetDown"}>=300,"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and
+          on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
         labels:
           alert_group: gjallarhorn-house
           alertname: InternetDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0
-          and
-          max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1
-          or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
-          or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
+      - expr: label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0
+          and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1
+          or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and
+          on()gjallarhorn:held{alertname="DnsDown"}>=180,"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and
+          on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
         labels:
           alert_group: gjallarhorn-house
           alertname: DnsDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn:term:websites==0 unless on()
-          min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0
-          or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
-          or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
+      - expr: label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or
+          probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and
+          on(target)gjallarhorn:held{alertname="WebsiteDown"}>=600,"alert_id","/","target")or
+          gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn:term:certificate_days < 7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])> 0 and house_certificate_expiry_timestamp_seconds> time()),"alert_id","/","target")
-          or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
+      - expr: label_join(gjallarhorn:term:certificate_days<7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0
+          and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or
+          gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteCertExpiring
@@ -411,44 +411,60 @@ spec:
           alert_group: gjallarhorn-house
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"}) < 0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
-          or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
+          unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0
+          unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
+          or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and
+          on(cluster)gjallarhorn:held{alertname="KubernetesDown"}>=300,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="KubernetesDown"}>=300
+          and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or
+          on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready
+          unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: KubernetesDown
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s]) >= 5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
-          or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+      - expr: label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0
+          or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and
+          changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and
+          on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max
+          by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and
+          on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"}>=300,"alert_id","/","cluster","node")or(label_replace(gjallarhorn:current{alertname="ApiServerDown"}>=300
+          and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or
+          on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: ApiServerDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s]) >= 3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
+      - expr: label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0
+          or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0
+          and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless
+          on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0
+          unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max
+          by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and
+          on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"}>=720,"alert_id","/","cluster","node")or
+          gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeNotReady
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))
-          or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)gjallarhorn:held{alertname="KubeNodeDrained"} >= 720,"alert_id","/","node")
-          or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
+      - expr: label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and
+          on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and
+          on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info
+          and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and
+          on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and
+          on(node)gjallarhorn:held{alertname="KubeNodeDrained"}>=720,"alert_id","/","node")or
+          gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0
+          or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: KubeNodeDrained
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))> 0,"alert_id","/","cluster")
+          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))>0,"alert_id","/","cluster")
           or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
@@ -463,10 +479,14 @@ spec:
           alertname: VersionSkewUnsupported
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)
-          or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      - expr: label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1
+          unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max
+          by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info
+          and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max
+          by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and
+          on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"}>=1800,"alert_id","/","cluster","node")or
+          gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1
+          unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeListMismatch
@@ -503,9 +523,9 @@ spec:
           alertname: NodeHostnameMismatch
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
+      - expr: label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or
+          node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and
+          on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeMemoryCgroupOff
@@ -518,19 +538,16 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))> 0
-          or
-          0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"} offset 8m
-          or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
+          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0
+          or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"} offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiUnderVoltage
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80))==1,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")
+          or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiThrottled
@@ -538,10 +555,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)
-          or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+          >=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"}>=60,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiTooHot
@@ -554,7 +568,7 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)> 0,"alert_id","/","job","instance")
+          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)>0,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
         labels:
           alert_group: gjallarhorn-prometheus
@@ -562,7 +576,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)> 0,"alert_id","/","job","instance","integration")
+          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)>0,"alert_id","/","job","instance","integration")
           or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
         labels:
           alert_group: gjallarhorn-prometheus
@@ -577,7 +591,7 @@ spec:
         record: gjallarhorn:check
       - expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info
           or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority
-          or quorum_certificate_info)))> 1
+          or quorum_certificate_info)))>1
         record: gjallarhorn:term:clusters
       - expr: quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or
           0*quorum_raft_last_index)
@@ -587,26 +601,22 @@ spec:
           quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless
           on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
         record: gjallarhorn:term:growth_of_logs
-      - expr: |-
-          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))> 1
-          or
-          count by(cluster)(gjallarhorn:term:clusters)> 1
-          or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
-          or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info
-          or quorum_worker_info
-          or group by(cluster)(quorum_certificate_info))
+      - expr: label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members
+          or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count
+          by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1
+          or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members
+          or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless
+          on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"}>=900,"alert_id","/","job","instance","cluster")or
+          gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members
+          and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: SeparateCluster
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
-          or on(cluster)
-          max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
-          or on(cluster)
-          min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0
+          or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumLost"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumLost
@@ -614,34 +624,37 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
-          or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+          or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"}>=60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: EtcdAlarm
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)
-          max by(cluster)(quorum_voters) >= 3,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable> 0)
+      - expr: label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max
+          by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"}>=600
+          and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or
+          on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumNoTolerance
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters) < 3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members))) >= 2 or quorum_worker_info)
-          or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters) < 3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
+      - expr: label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3
+          and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2
+          or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max
+          by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless
+          on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"}>=900,"alert_id","/","cluster")or
+          gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters
+          and on(cluster)quorum_members)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaNotEnabled
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)
-          max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
+      - expr: label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="HaStatusLies"}>=600
+          and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or
+          on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported
+          and on(cluster)quorum_ha)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaStatusLies
@@ -649,45 +662,62 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(cluster)(quorum_voters_online)
-          < on(cluster)
-          max by(cluster)(quorum_voters),"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+          <on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="VoterDown"}>=600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1
-          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
+      - expr: label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and
+          on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max
+          by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and
+          on(cluster,node)gjallarhorn:held{alertname="GhostMember"}>=720,"alert_id","/","cluster","node")or
+          gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up
+          and on(cluster,node)quorum_member_info)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: GhostMember
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400) < 30,"alert_id","/","cluster","file")
-          or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<30,"alert_id","/","cluster","file")
+          or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: CertExpiring
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))> 1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
-          or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 600,"alert_id","/","job","instance","cluster")
-          or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
+      - expr: label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now
+          unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now
+          unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>1024
+          unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless
+          on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
+          unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and
+          on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"}>=600,"alert_id","/","job","instance","cluster")or(label_replace(gjallarhorn:current{alertname="VoterLagging"}>=600
+          and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or
+          on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable
+          and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless
+          on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1
+          and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterLagging
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)
-          max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})
-          or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))> 0)
+      - expr: label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and
+          on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
+          and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max
+          by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0
+          and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and
+          on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0
+          unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max
+          by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and
+          on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and
+          on(cluster)gjallarhorn:held{alertname="StoreFrozen"}>=60,"alert_id","/","cluster")or(label_replace(gjallarhorn:current{alertname="StoreFrozen"}>=60
+          and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or
+          on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs
+          unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and
+          on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: StoreFrozen
@@ -695,84 +725,91 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
-          or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters) < 3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
+          or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters)<3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
         labels:
           alert_group: gjallarhorn-quorum
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)
-          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
-          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
+      - expr: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1
+          or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or
+          on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=600,"alert_id","/","job","instance")or
+          gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)
-          gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)
-          label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
-          or
-          absent(up{job=~".*gjallarhorn-exporter.*"})
-          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
+      - expr: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and
+          on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless
+          on(instance)label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")or
+          absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0
+          unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and
+          on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=600,"alert_id","/","job","instance")or
+          gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or
+          group(up{job=~".*gjallarhorn-exporter.*"}))
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)
-          gjallarhorn_role_active==0
-          or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1 unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")
-          or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
+      - expr: label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0
+          or on(job,instance,role)(label_replace(0*max without(pool)(last_over_time(zfs_pool_imported[1d])==1
+          unless on(job,instance,pool)last_over_time(zfs_pool_removed_timestamp_seconds[1d])),"role","zfs","","")and
+          on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1),"alert_id","/","job","instance","role")or
+          gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)
-          gjallarhorn_role_active==0
-          or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])> sum_over_time(gjallarhorn_role_active[30m]))
-          or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"} < 86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"} >= 240,"alert_id","/","job","instance","role")
-          or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
+      - expr: label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0
+          or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and
+          on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1
+          unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m]))or
+          on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0
+          and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info
+          unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=240,"alert_id","/","job","instance","role")or
+          gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")
-          or gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info unless on(job,instance,nodename)host_name_info
+      - expr: label_join(host_name_info{nodename!~"[0-9a-f]{12}"}unless on(job,instance,nodename)topk
+          by(job,instance)(1,count_over_time(host_name_info[1d])),"alert_id","/","job","instance","nodename")or
+          gjallarhorn:current{alertname="HostnameChanged"}and on(job,instance)host_name_info
+          unless on(job,instance,nodename)host_name_info
         labels:
           alert_group: gjallarhorn-watching
           alertname: HostnameChanged
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})> 60
-          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}> 0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60
+          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})> 60
-          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}> 0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60
+          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds> 300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds <= 300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+      - expr: label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds>300+3*(gjallarhorn_source_interval_seconds
+          or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0
+          unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1
+          unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1
+          and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and
+          on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")or
+          gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1
+          or time()-gjallarhorn_source_last_success_timestamp_seconds<=300)and on(job,instance,role)gjallarhorn_role_expected==1
+          unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless
+          gjallarhorn_source_up))
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceStale
@@ -787,7 +824,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn_series_dropped> 0,"alert_id","/","job","instance","role")
+          label_join(gjallarhorn_series_dropped>0,"alert_id","/","job","instance","role")
           or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
         labels:
           alert_group: gjallarhorn-watching
@@ -795,7 +832,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)> 0,"alert_id","/","job","instance","rule_group")
+          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)>0,"alert_id","/","job","instance","rule_group")
           or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 8m)
         labels:
           alert_group: gjallarhorn-watching
@@ -834,7 +871,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)> 120,"alert_id","/","job","instance","target")
+          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)>120,"alert_id","/","job","instance","target")
           or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
         labels:
           alert_group: gjallarhorn-router
@@ -858,9 +895,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total> min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-          or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])> 0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
+          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))
+          or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDeadLetters
@@ -888,7 +924,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
           +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
@@ -900,7 +936,7 @@ spec:
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
@@ -1048,7 +1084,7 @@ spec:
           runbook_url: /runbooks/MainsLost
           summary: |-
             {{or $labels.ups "UPS"}}: power cut
-            {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
+            {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
         expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted
           >= 30
         labels:
@@ -1223,8 +1259,8 @@ spec:
           over: '{{$labels.cluster}}: Kubernetes down alert cleared'
           runbook_url: /runbooks/KubernetesDown
           summary: |-
-            {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
+            {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
+            {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -1245,8 +1281,8 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
           runbook_url: /runbooks/ApiServerDown
           summary: |-
-            {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s]) >= 5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
-            {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
+            {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
+            {{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
         expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -1307,7 +1343,7 @@ spec:
           runbook_url: /runbooks/UpgradeUnfinished
           summary: |-
             {{$labels.cluster}}: upgrade is unfinished
-            {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+            {{- with query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
         expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted
           >= 86400
         labels:
@@ -1327,7 +1363,7 @@ spec:
           over: '{{$labels.cluster}}: version skew alert cleared'
           runbook_url: /runbooks/VersionSkewUnsupported
           summary: |-
-            {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster)|sortByLabel "node" -}}
+            {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node" -}}
             1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
         expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted
           >= 3600
@@ -1350,7 +1386,7 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
           runbook_url: /runbooks/NodeListMismatch
           summary: |-
-            {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
+            {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
             {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
         expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted
           >= 1800
@@ -1361,7 +1397,7 @@ spec:
       - alert: NodeRoleLabelWrong
         annotations:
           action: |-
-            {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
+            {{with query (printf `group by(object,label)(quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
             Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
           condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
           description: A label does not change what a node does. Whoever trusts it misjudges
@@ -1395,8 +1431,8 @@ spec:
           over: '{{stripPort $labels.instance}}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
           summary: |-
-            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance)|sortByLabel "device" -}}
-            {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
+            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device" -}}
+            {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
         expr: gjallarhorn:alert:value{alertname="NodeSwapOn"} and gjallarhorn:alert:lasted
           >= 60
         labels:
@@ -1417,7 +1453,7 @@ spec:
           over: '{{stripPort $labels.instance}}: hostname alert cleared'
           runbook_url: /runbooks/NodeHostnameMismatch
           summary: |-
-            {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
+            {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
             {{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
         expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"} and gjallarhorn:alert:lasted
           >= 900
@@ -1480,7 +1516,7 @@ spec:
           runbook_url: /runbooks/PiThrottled
           summary: |-
             {{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
-            {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
+            {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s])or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
         expr: gjallarhorn:alert:value{alertname="PiThrottled"} and gjallarhorn:alert:lasted
           >= 120
         labels:
@@ -1501,8 +1537,8 @@ spec:
           over: '{{stripPort $labels.instance}}: CPU temperature alert cleared'
           runbook_url: /runbooks/PiTooHot
           summary: |-
-            {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)}}Fan is not spinning
-            {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
+            {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning
+            {{- else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
         expr: gjallarhorn:alert:value{alertname="PiTooHot"} and gjallarhorn:alert:lasted
           >= 60
         labels:
@@ -1595,7 +1631,7 @@ spec:
       - alert: QuorumLost
         annotations:
           action: |-
-            {{with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
+            {{with query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
             A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
           condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
           description: Too few voters agree, or none of them is leader. Running pods keep
@@ -1606,8 +1642,8 @@ spec:
           over: '{{$labels.cluster}}: lost quorum alert cleared'
           runbook_url: /runbooks/QuorumLost
           summary: |-
-            {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
-            {{$causes:=query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
+            {{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -1628,7 +1664,7 @@ spec:
           over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
           runbook_url: /runbooks/EtcdAlarm
           summary: |-
-            {{$nodes:=query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
+            {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
         expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted
           >= 60
@@ -1639,7 +1675,7 @@ spec:
       - alert: QuorumNoTolerance
         annotations:
           action: |-
-            {{with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
+            {{with query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
             A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
             max by (cluster) (quorum_voters) >= 3
@@ -1649,15 +1685,15 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
-            == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
-            (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
-            $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+          nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0
+            and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1`
+            $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}}
+            {{end}}{{$voter.Labels.node}}{{end}}'
           over: '{{$labels.cluster}}: lost HA alert cleared'
           runbook_url: /runbooks/QuorumNoTolerance
           summary: |-
-            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-            {{$full:=query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+            {{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
         expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted
           >= 600
         labels:
@@ -1679,8 +1715,8 @@ spec:
           over: '{{$labels.cluster}}: HA off alert cleared'
           runbook_url: /runbooks/HaNotEnabled
           summary: |-
-            {{$why:=query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster)|sortByLabel "reason" -}}
-            {{$members:=query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
+            {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason" -}}
+            {{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -1698,15 +1734,15 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
-            == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
-            (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
-            $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+          nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0
+            and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1`
+            $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}}
+            {{end}}{{$voter.Labels.node}}{{end}}'
           over: '{{$labels.cluster}}: wrong HA status alert cleared'
           runbook_url: /runbooks/HaStatusLies
           summary: |-
-            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+            {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
         expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted
           >= 600
         labels:
@@ -1726,15 +1762,15 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
-            == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
-            (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
-            $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+          nodes: '{{range $i, $voter:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0
+            and on(node)quorum_member_info{cluster=%q,role="voter"}==1 or max by(node)(quorum_peer_stays_behind{cluster=%q})==1`
+            $labels.cluster $labels.cluster $labels.cluster)|sortByLabel "node"}}{{if $i}}
+            {{end}}{{$voter.Labels.node}}{{end}}'
           over: '{{$labels.cluster}}: voter down alert cleared'
           runbook_url: /runbooks/VoterDown
           summary: |-
-            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1, sum by (reason) (increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m])) > 0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
+            {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+            {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
         expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted
           >= 600
         labels:
@@ -1769,7 +1805,7 @@ spec:
       - alert: CertExpiring
         annotations:
           action: |-
-            {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
+            {{with query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
             On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
           condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
             - time()) / 86400) < 30
@@ -1782,7 +1818,7 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
           runbook_url: /runbooks/CertExpiring
           summary: |-
-            {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) -}}
+            {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file) -}}
             {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
         expr: gjallarhorn:alert:value{alertname="CertExpiring"} and gjallarhorn:alert:lasted
           >= 3600
@@ -1816,17 +1852,15 @@ spec:
       - alert: StoreFrozen
         annotations:
           action: |-
-            {{with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
-            On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+            {{with query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
+            On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
           condition: max(delta(quorum_raft_last_index[1m])) == 0
           description: 'The cluster has a leader, but nothing has been stored for two minutes:
             too many voters cannot write{{if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q}
-            == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job,
-            instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >=
-            max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query
-            (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})
-            unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}`
+            $labels.cluster)) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1
+            and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})`
+            $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q}==1
+            or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}`
             $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -1834,8 +1868,8 @@ spec:
           over: '{{$labels.cluster}}: frozen datastore alert cleared'
           runbook_url: /runbooks/StoreFrozen
           summary: |-
-            {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
-            {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
+            {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
+            {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted
           >= 60
         labels:
@@ -2015,7 +2049,7 @@ spec:
             data alert cleared'
           runbook_url: /runbooks/SourceStale
           summary: |-
-            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
+            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
             . Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
         expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted
           >= 300
@@ -2052,7 +2086,7 @@ spec:
             the role watch less, or report it as a bug if that finds nothing.'
           condition: gjallarhorn_series_dropped > 0
           description: |-
-            {{range query (printf `topk(1, gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
+            {{range query (printf `topk(1,gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
             Alerts and dashboards cannot show what is not on the exporter's page.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -2270,8 +2304,8 @@ spec:
     -
       name: gjallarhorn-zfs
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])
-          >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0
+          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
@@ -2291,8 +2325,8 @@ spec:
           +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
-      - expr: (backup_left_out_targets> 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>
-          0 unless on(job,instance)backup_left_out_targets)
+      - expr: (backup_left_out_targets>0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>0
+          unless on(job,instance)backup_left_out_targets)
         record: gjallarhorn:term:left_out
       - expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless
           on(job,instance)gjallarhorn:term:left_out)
@@ -2301,32 +2335,38 @@ spec:
           unless on(job,instance,target,item)backup_deadline_timestamp_seconds)
         record: gjallarhorn:term:unscheduled
       - expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk
-          by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>
-          0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and
-          on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
+          by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>0,"data","/","location","item"),"data","$1","data","(?:.*,
+          copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
         record: gjallarhorn:term:told_as_missing
-      - expr: |-
-          label_join(time()-(backup_last_success_timestamp_seconds> 0)and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)backup_paused==1
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0 and on(job,instance,target,item)backup_deadline_timestamp_seconds >= time())
+      - expr: label_join(time()-(backup_last_success_timestamp_seconds>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless
+          on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and
+          on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and
+          on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"}>=3600,"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0
+          and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupOverdue
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing
-          or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
+      - expr: label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0
+          and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1
+          and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless
+          on(job,instance,target,item)gjallarhorn:term:told_as_missing or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds
+          and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds
+          unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and
+          on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"}>=3600,"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupNeverSucceeded
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
+      - expr: label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and
+          on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files
+          or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupEmpty
@@ -2341,9 +2381,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(100*((backup_last_files> 0)/(backup_usual_files> 0) <=(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_files> 0)/(backup_usual_files> 0))) < 50
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files> 0)/(backup_usual_files> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0))
+          label_join(floor(100*((backup_last_files>0)/(backup_usual_files>0)<=(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_files>0)/(backup_usual_files>0)))<50
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files>0)/(backup_usual_files>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupShrunk
@@ -2358,7 +2397,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_verify_failed_timestamp_seconds> 0,"alert_id","/","job","instance","target","item")
+          label_join(backup_verify_failed_timestamp_seconds>0,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
@@ -2366,25 +2405,33 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_unreadable_snapshots> 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target)backup_damaged))
+          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(time()-backup_removed_timestamp_seconds < 2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}
-          or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
+          label_join(group by(job,instance,target)(backup_read_back_state{state=~"denied|limit|failed"}),"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="done"})
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupNotReadBack
+          severity: warning
+        record: gjallarhorn:check
+      - expr: label_join(time()-backup_removed_timestamp_seconds<2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}or
+          on(job,instance,target,item)(time()-backup_removed_timestamp_seconds<2*86400)and
+          on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"}>=3600,"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupScheduleRemoved
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(time()-backup_deadline_timestamp_seconds> 7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
+      - expr: label_join(time()-backup_deadline_timestamp_seconds>7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused
+          and on(job,instance,target,item)backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupPaused
@@ -2398,26 +2445,28 @@ spec:
           alertname: BackupForgotten
           severity: info
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total> 0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled
-          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
+      - expr: label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total>0
+          unless on(job,instance,target,item)gjallarhorn:term:unscheduled or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0
+          unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"}>=300,"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(increase(backup_lost_total[1d])> 0 and on(job,instance,target,item)backup_last_success_timestamp_seconds> 0
-          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
+      - expr: label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)backup_last_success_timestamp_seconds>0
+          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless
+          on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and
+          on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"}>=300,"alert_id","/","job","instance","target","item")or
+          gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total
+          and on(job,instance,target,item)backup_last_success_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds> 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
+          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds>0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
           or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
         labels:
           alert_group: gjallarhorn-backup
@@ -2425,7 +2474,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))> 0,"alert_id","/","job","instance")
+          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))>0,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
         labels:
           alert_group: gjallarhorn-backup
@@ -2442,15 +2491,15 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots> 0)or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupNotReadBack|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots>0)or gjallarhorn:current{alertname=~"BackupNotReadBack"}and on(job,instance,target)(backup_read_back_state{state="off"}or backup_target_info{method="file-time"})or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
         labels:
           alert_group: gjallarhorn-backup
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds < 3600
-          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+      - expr: label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds<3600
+          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and
+          on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"}>=900,"alert_id","/","job","instance","type","data")or
+          gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupDataDropped
@@ -2458,15 +2507,14 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(backup_data_state{state="none"}==1
-          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"}>=900,"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupMissing
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(((backup_data_expiry_timestamp_seconds> 0)-time())/86400) < 7,"alert_id","/","job","instance","type","data")
+          label_join(floor(((backup_data_expiry_timestamp_seconds>0)-time())/86400)<7,"alert_id","/","job","instance","type","data")
           or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
@@ -2483,7 +2531,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-          or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+          or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"}>=3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupPoolUnknown
@@ -2499,7 +2547,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}> 0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds
+          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}>0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds or gjallarhorn:current{alertname=~"BackupDataDropped"}and on(job,instance,type,data)backup_data_state{state="unknown",reason="part"}
         labels:
           alert_group: gjallarhorn-backup-coverage
           alert_state: removed
@@ -2521,45 +2569,47 @@ spec:
           or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
           or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
         record: gjallarhorn:term:growth
-      - expr: |-
-          label_join((gjallarhorn:term:percent_of_quota >= 90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
-          or on(job,instance,pool,dataset)
-          gjallarhorn:term:percent_of_quota >= 90
-          or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
-          or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
+      - expr: label_join((gjallarhorn:term:percent_of_quota>=90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk
+          by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or
+          zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk
+          by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))or
+          on(job,instance,pool,dataset)gjallarhorn:term:percent_of_quota>=90 or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota>=90-5)and
+          on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}>=900,"alert_id","/","job","instance","pool","dataset")or
+          gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsQuotaNearlyFull
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
+      - expr: label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})>0
+          and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsDatasetLocked
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
+      - expr: label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})>0
+          and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsDatasetUnmounted
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
+      - expr: label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolReadOnly
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)> 0)) <= 14 and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)> on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes
-          or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4> 0)) <= 14+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
+      - expr: label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)>0))<=14
+          and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)>on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4
+          and on(job,instance,pool)zfs_pool_available_bytes or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4>0))<=14+16
+          and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"}>=3600,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes
+          and on(job,instance,pool)gjallarhorn:term:low_before)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolFillingUp
@@ -2580,62 +2630,86 @@ spec:
           label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")
           or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
         record: gjallarhorn:term:told_by_zfs
-      - expr: |-
-          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
+      - expr: label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk
+          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
+          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info
+          and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or
+          on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1
+          unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and
+          on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0
+          and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskFailing
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
+      - expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0
+          or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk
+          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
+          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info
+          and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or
+          on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1
+          unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0
+          or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max
+          by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsGrowing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
           or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsOld
           severity: info
         record: gjallarhorn:check
-      - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
+      - expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=2)*on(job,instance,serial)group_left(name,pool,vdev)topk
+          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
+          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless
+          on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or
+          on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and
+          on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max
+          by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartCableErrors
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((round(100*smart_disk_wear_ratio) >= 90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
+      - expr: label_join((round(100*smart_disk_wear_ratio)>=90)*on(job,instance,serial)group_left(name,pool,vdev)topk
+          by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio
+          and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskWorn
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((smart_disk_temperature_celsius> 70 or smart_disk_temperature_celsius> 55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-          or on(job,instance,serial)(smart_disk_temperature_celsius> 70-3
-          or smart_disk_temperature_celsius> 55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
+      - expr: label_join((smart_disk_temperature_celsius>70 or smart_disk_temperature_celsius>55
+          and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius
+          and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk
+          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius>70-3
+          or smart_disk_temperature_celsius>55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and
+          on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"}>=1500,"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius
+          and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskHot
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds < 86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
+      - expr: label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and
+          on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds
+          or smart_disk_first_seen_timestamp_seconds))>8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds
+          or smart_disk_first_seen_timestamp_seconds))>36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk
+          by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
+          by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400
+          and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartReadingOld
@@ -2647,14 +2721,15 @@ spec:
           alert_group: gjallarhorn-smart
           alert_state: removed
         record: gjallarhorn:check
-      - expr: |-
-          label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
-          topk by(job,instance,pool,vdev)(1,zfs_disk_info) >= 3 and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m >= 3
-          or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
-          topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio < 3 unless on(alert_subject)vector(1))
-          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
-          topk by(job,instance,pool,vdev)(1,zfs_disk_info) < 3
+      - expr: label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk
+          by(job,instance,pool,vdev)(1,zfs_disk_info)>=3 and on(pool,vdev)zfs_vdev_slowdown_ratio
+          offset 10m>=3 or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk
+          by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"}>=3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk
+          by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or
+          gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and
+          on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio<3 unless on(alert_subject)vector(1))or
+          gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk
+          by(job,instance,pool,vdev)(1,zfs_disk_info)<3
         labels:
           alert_group: gjallarhorn-zfs-io
           alertname: ZfsDiskLagging
@@ -2686,20 +2761,15 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
-          or
-          (max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining < 0)
-          or
-          max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)
-          or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
+          or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolUnavailable
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_txg_syncing_seconds> 60,"alert_id","/","job","instance","pool")
+          label_join(zfs_pool_txg_syncing_seconds>60,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2715,7 +2785,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(time()-zfs_pool_removed_timestamp_seconds < 3600,"alert_id","/","job","instance","pool")
+          label_join(time()-zfs_pool_removed_timestamp_seconds<3600,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2723,47 +2793,57 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed> 0) <= 0
-          or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"}) <= 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
-          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed>0)<=0
+          or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"})<=0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsRedundancyExhausted
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)
-          or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks
-          or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+      - expr: label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0
+          unless on(job,instance,pool)zfs_pool_redundancy_remaining)or(zfs_pool_state{state="degraded"}==0)+1
+          and on(job,instance,pool)zfs_pool_failed_disks or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and
+          on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"}>=15,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0
+          unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolDegraded
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_data_errors> 0,"alert_id","/","job","instance","pool")
+          label_join(zfs_pool_data_errors>0,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDataErrors
           severity: critical
         record: gjallarhorn:check
-      - expr: |-
-          label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})> 0 and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
-          > count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total> 0 unless on(job,instance,pool,vdev)zfs_vdev_info))
+      - expr: label_join(count by(job,instance,pool)(sum by(job,instance,pool,vdev)(max
+          by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or
+          zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0
+          and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count
+          by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group
+          by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless
+          on(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})unless
+          on(job,instance,pool,vdev)zfs_vdev_errors_total or zfs_vdev_errors_total>0 unless
+          on(job,instance,pool,vdev)zfs_vdev_info))
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsErrorsOnMostDisks
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
-          > 0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}
-          or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})> 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
+      - expr: label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or
+          zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk
+          by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max
+          by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or
+          on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or
+          zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and
+          on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk
+          by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or
+          gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total
+          and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDeviceErrors
@@ -2771,60 +2851,52 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-          -on(job,instance,pool,vdev)group_left()
-          min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))
-          > 0
-          or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])> 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"} >= 120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
+          -on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDiskSlow
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)
-          topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})
-          ==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state and on(job,instance,pool)zfs_vdev_info
+      - expr: label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)topk
+          by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk
+          by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or
+          gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state
+          and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsSpareFailed
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)
-          max by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}
-          or zfs_scan_active{function="resilver"}==0
-          or changes(zfs_scan_issued_bytes{function="resilver"}[15m])> 0)
+      - expr: label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)max
+          by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}or
+          zfs_scan_active{function="resilver"}==0 or changes(zfs_scan_issued_bytes{function="resilver"}[15m])>0)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsResilverStalled
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400) >= 35 unless on(job,instance,pool)
-          (last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
+      - expr: label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400)>=35 unless
+          on(job,instance,pool)(last_over_time(zfs_scan_active{function="scrub"}[1h])==1
+          unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsScrubOverdue
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn:term:percent_full >= 90
-          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 90-2)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
+          label_join(gjallarhorn:term:percent_full>=90
+          or on(job,instance,pool)(gjallarhorn:term:percent_full>=90-2)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolCapacity"}>=900,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolCapacity
           severity: warning
         record: gjallarhorn:check
-      - expr: |-
-          label_join(gjallarhorn:term:percent_full >= 95 and on(job,instance,pool)
-          (zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h])) <= 0.001*zfs_pool_size_bytes
-          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
+      - expr: label_join(gjallarhorn:term:percent_full>=95 and on(job,instance,pool)(zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or
+          zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes
+          or on(job,instance,pool)(gjallarhorn:term:percent_full>=95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"}>=300,"alert_id","/","job","instance","pool")or
+          gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolFull
@@ -2853,7 +2925,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
           +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
@@ -2865,7 +2937,7 @@ spec:
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
@@ -2889,11 +2961,11 @@ spec:
       - alert: BackupOverdue
         annotations:
           action: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
             See what is known: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
           condition: backup_deadline_timestamp_seconds < time()
           description: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -2937,7 +3009,7 @@ spec:
       - alert: BackupEmpty
         annotations:
           action: |-
-            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
             {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
           condition: backup_last_files == 0 or backup_last_size_bytes == 0
           description: The backup tool reported success, but the newest backup has nothing
@@ -2949,8 +3021,8 @@ spec:
             "$1…" .}}, {{end}}empty backup alert cleared'
           runbook_url: /runbooks/BackupEmpty
           summary: |-
-            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+            {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
+            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
         labels:
           alert_group: ""
@@ -2961,7 +3033,7 @@ spec:
           action: Read the log of the backup job for the first error, and start it again.
           condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
+            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
             {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -2971,7 +3043,7 @@ spec:
           runbook_url: /runbooks/BackupIncomplete
           summary: |-
             {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -3019,7 +3091,7 @@ spec:
             missing part alert cleared'
           runbook_url: /runbooks/BackupPartMissing
           summary: |-
-            {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
+            {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
             {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
         expr: gjallarhorn:alert:value{alertname="BackupPartMissing"}
         labels:
@@ -3046,8 +3118,9 @@ spec:
           severity: warning
       - alert: BackupDamaged
         annotations:
-          action: 'See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort
-            $labels.instance}}. Then `restic check`.'
+          action: |-
+            See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.
+            {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Then `restic check`.{{end}}
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.
@@ -3057,10 +3130,29 @@ spec:
           over: '{{$labels.target}}: damaged repository alert cleared'
           runbook_url: /runbooks/BackupDamaged
           summary: |-
-            {{$labels.target}}: {{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored
-            {{- else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check
+            {{$labels.target}}: {{with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part" -}}
+            backup of {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}
           and gjallarhorn:alert:lasted >= 1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupNotReadBack
+        annotations:
+          action: 'See the reason: `curl localhost:19134/explain/backup` on {{stripPort
+            $labels.instance}}.'
+          condition: backup_read_back_state{state=~"denied|limit|failed"}
+          description: The backups may be fine.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNotReadBack",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: read-back alert cleared'
+          runbook_url: /runbooks/BackupNotReadBack
+          summary: '{{$labels.target}}: not read back for days, so damage goes unnoticed.
+            Run curl localhost:19134/explain/backup'
+        expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"} and gjallarhorn:alert:lasted
+          >= 259200
         labels:
           alert_group: ""
           alert_id: ""
@@ -3171,7 +3263,7 @@ spec:
           runbook_url: /runbooks/BackupLost
           summary: |-
             {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
+            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -3192,7 +3284,7 @@ spec:
           over: '{{$labels.target}}: unreadable backups alert cleared'
           runbook_url: /runbooks/BackupUnreadable
           summary: |-
-            {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"} == 1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
+            {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
             {{$labels.target}}: cannot see its backups ({{$state}}). Run curl localhost:19134/explain/backup on {{stripPort $labels.instance}}
         expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted
           >= 3600
@@ -3207,7 +3299,7 @@ spec:
           condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance,
             target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0
           description: |-
-            {{range query (printf `max(backup_left_out_targets{instance=%q}) > 0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1, backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
+            {{range query (printf `max(backup_left_out_targets{instance=%q})>0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1,backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
             What is left out raises no alert if it fails.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
@@ -3257,7 +3349,7 @@ spec:
           runbook_url: /runbooks/BackupDataDropped
           summary: |-
             {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-            {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+            {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -3280,7 +3372,7 @@ spec:
           runbook_url: /runbooks/BackupMissing
           summary: |-
             {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-            {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+            {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -3377,11 +3469,11 @@ spec:
         annotations:
           action: |-
             See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if $labels.persistentvolumeclaim -}}
-            Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
+            Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
           condition: 100 * zfs_dataset_quota_used_ratio >= 90
           description: |-
             When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
-            {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (90 - 5) / 100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
+            {{- range query (printf `topk(1,zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}>0 and on(instance,dataset)zfs_dataset_quota_used_ratio{kind="quota"}>=(90-5)/100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsQuotaNearlyFull",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3476,7 +3568,7 @@ spec:
           condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
           description: |-
             {{$labels.pool}} has been growing for days, and every write fails when it is full.
-            {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d])) > 0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
+            {{- range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d]))>0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFillingUp",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3484,7 +3576,7 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolFillingUp
           summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool) -}}
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool) -}}
             {{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted
           >= 3600
@@ -3524,7 +3616,7 @@ spec:
             > 0
           description: |-
             The disk cannot read some sectors, or has counted new errors within three days
-            {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3533,7 +3625,7 @@ spec:
           runbook_url: /runbooks/SmartErrorsGrowing
           summary: |-
             {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
-            {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"}) == 0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"} == %f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+            {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"})==0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"}==%f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
         expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
         labels:
           alert_group: ""
@@ -3653,7 +3745,7 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
+            Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
@@ -3679,7 +3771,7 @@ spec:
           condition: zfs_pool_state{state="suspended"} == 1
           description: |-
             Too many disks of {{$labels.pool}} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
+            {{with query (printf `topk(12,zfs_disk_info{%s}and on(vdev)(zfs_vdev_damaged{%s}or zfs_vdev_errors_total{%s,type=~"read|write"}>0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolSuspended",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3688,7 +3780,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolSuspended
           summary: |-
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} SUSPENDED, all writes stopped{{range query (printf `topk(1, count by (group) (label_replace( zfs_vdev_damaged{%s} == 1 or on (vdev) sum by (vdev) (zfs_vdev_errors_total{%s,type=~"read|write"}) > 0 and on (vdev) zfs_vdev_info{%s,type=~"disk|file"}, "group", "$1", "vdev", "([^/]+)/.*")))` $p $p $p)}}, {{.Value}} {{if eq .Value 1.0}}disk{{else}}disks{{end}}{{with .Labels.group}} of {{.}}{{end}} failed{{else}}. Check disk cables and power{{end}}
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} SUSPENDED, all writes stopped{{range query (printf `topk(1,count by(group)(label_replace( zfs_vdev_damaged{%s}==1 or on(vdev)sum by(vdev)(zfs_vdev_errors_total{%s,type=~"read|write"})>0 and on(vdev)zfs_vdev_info{%s,type=~"disk|file"},"group","$1","vdev","([^/]+)/.*")))` $p $p $p)}}, {{.Value}} {{if eq .Value 1.0}}disk{{else}}disks{{end}}{{with .Labels.group}} of {{.}}{{end}} failed{{else}}. Check disk cables and power{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolSuspended"}
         labels:
           alert_group: ""
@@ -3701,7 +3793,7 @@ spec:
           condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
           description: |-
             {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
+            {{with query (printf `topk(12,zfs_disk_info{%s}and on(vdev)(zfs_vdev_damaged{%s}or zfs_vdev_errors_total{%s,type=~"read|write"}>0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3709,7 +3801,7 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsPoolUnavailable
           summary: |-
-            {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q} == 1)` $labels.instance $labels.pool) -}}
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q}==1)` $labels.instance $labels.pool) -}}
             . {{.Value}} {{if eq .Value 1.0}}disk is{{else}}disks are{{end}} missing{{else}}. Check cables and power{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolUnavailable"}
         labels:
@@ -3783,11 +3875,11 @@ spec:
         annotations:
           action: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_vdev_redundancy_remaining <= 0
           description: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3796,7 +3888,7 @@ spec:
           runbook_url: /runbooks/ZfsRedundancyExhausted
           summary: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted"}
         labels:
           alert_group: ""
@@ -3806,11 +3898,11 @@ spec:
         annotations:
           action: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_pool_state{state="degraded"} == 1
           description: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3818,7 +3910,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolDegraded
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
-            {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s} == 1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted
           >= 15
         labels:
@@ -3874,21 +3966,21 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
           runbook_url: /runbooks/ZfsDeviceErrors
           summary: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted
           >= 120
         labels:
@@ -3899,21 +3991,21 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
           runbook_url: /runbooks/ZfsDiskSlow
           summary: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
         expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"} and gjallarhorn:alert:lasted
           >= 120
         labels:
@@ -3924,21 +4016,21 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
           runbook_url: /runbooks/ZfsSpareFailed
           summary: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
         expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -3969,7 +4061,7 @@ spec:
       - alert: ZfsScrubOverdue
         annotations:
           action: |-
-            {{if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
+            {{if query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
             Import the pool, run `zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it again.{{else}}Start one: `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
           condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
           description: A scrub reads all data and repairs silent corruption while there

@@ -1,5 +1,7 @@
 //! Pure: claims and datasets as one list of data, each with where it is.
 
+use std::borrow::Cow;
+
 use gjallarhorn_host::mounts::Mount;
 use jiff::Timestamp;
 
@@ -47,6 +49,21 @@ impl<'a> Data<'a> {
         } else {
             DataType::Dataset
         }
+    }
+
+    /// Where ZFS would mount the dataset of a claim. A job that backs it up mounts it there, since
+    /// its pod's folder has another name each time.
+    pub(super) fn usual_mount_point(&self) -> Option<String> {
+        match &self.claim?.volume {
+            Volume::Dataset(name) => Some(format!("/{name}")),
+            _ => None,
+        }
+    }
+
+    /// The path by which reading back knows it.
+    pub(super) fn folder(&self) -> Option<Cow<'a, str>> {
+        let usual = self.usual_mount_point().map(Cow::Owned);
+        usual.or(self.path.map(Cow::Borrowed))
     }
 
     /// Its own dataset.

@@ -10,7 +10,7 @@ use super::data::{Data, Originals};
 use super::disks::{is_within, short};
 use crate::model::Folders;
 use crate::model::coverage::Reason;
-use crate::model::read_back::{Presence, ReadBack};
+use crate::model::read_back::{Checked, Presence, ReadBack};
 
 /// A dataset counts its metadata too: so many bytes say nothing.
 const SLACK: u64 = 256 << 10;
@@ -30,7 +30,7 @@ pub(super) struct FolderBackup<'a> {
     originals: Originals<'a>,
     /// What was found in it, if its source reads back. Jobs that differ only in their tags may look
     /// the same here.
-    found: Option<Vec<&'a BTreeMap<String, Presence>>>,
+    found: Option<Vec<&'a BTreeMap<String, Checked>>>,
 }
 
 impl<'a> FolderBackup<'a> {
@@ -53,44 +53,41 @@ impl<'a> FolderBackup<'a> {
         }
     }
 
-    pub(super) fn holds(&self, data: &Data<'_>) -> Answer {
-        let is_of_host = data
-            .disks
-            .host
-            .as_ref()
-            .is_none_or(|host| *host == short(&self.folders.host));
-        let Some(path) = data.path.filter(|_| is_of_host) else {
-            return Answer::No;
+    /// The answer, and what reading back has shown. `is_declared`: `covers` names the data.
+    pub(super) fn holds(&self, data: &Data<'_>, is_declared: bool) -> (Answer, Option<Checked>) {
+        let host = data.disks.host.as_ref();
+        let is_of_host = host.is_none_or(|host| *host == short(&self.folders.host));
+        let path = match data.folder() {
+            Some(path) if is_of_host || is_declared => path,
+            _ => return (Answer::No, None),
         };
-        let by_paths = || {
-            self.folders
-                .paths
-                .iter()
-                .map(|root| self.below(root, path, data))
-                .min()
-                .unwrap_or(Answer::No)
-        };
-        let answer = match self
-            .found
-            .iter()
-            .flatten()
-            .filter_map(|found| found.get(path))
-            .max()
-        {
+        let found = self.found.iter().flatten();
+        let checked = found
+            .filter_map(|found| found.get(path.as_ref()).copied())
+            .max_by_key(|checked| checked.presence);
+        let answer = match checked.map(|checked| checked.presence) {
             Some(Presence::Whole | Presence::Stored) => Answer::Yes,
             Some(Presence::Part) => Answer::Perhaps(Reason::Part),
             Some(Presence::Missing) => Answer::Excluded,
-            Some(Presence::Unread) if by_paths() == Answer::Excluded => Answer::Excluded,
             // An older snapshot may still have what is damaged in this one.
             Some(Presence::Unread | Presence::Damaged) => Answer::Perhaps(Reason::Unreadable),
-            None => by_paths(),
+            None if is_of_host => self.by_paths(data),
+            None => Answer::No,
         };
         // Without its node, a folder of that name may be another one.
-        if data.disks.host.is_none() && answer == Answer::Yes {
-            Answer::Perhaps(Reason::Elsewhere)
-        } else {
-            answer
+        if host.is_none() && answer == Answer::Yes && !is_declared {
+            return (Answer::Perhaps(Reason::Elsewhere), checked);
         }
+        (answer, checked)
+    }
+
+    fn by_paths(&self, data: &Data<'_>) -> Answer {
+        let Some(path) = data.path else {
+            return Answer::No;
+        };
+        let roots = self.folders.paths.iter();
+        let answers = roots.map(|root| self.below(root, path, data));
+        answers.min().unwrap_or(Answer::No)
     }
 
     /// What one path of the backup says about the data in a folder.
@@ -103,13 +100,15 @@ impl<'a> FolderBackup<'a> {
                 Answer::No
             };
         }
+        if self.found.is_some() {
+            return Answer::Perhaps(Reason::Unreadable);
+        }
         let sizes = data
             .whole()
             .and_then(|dataset| dataset.size)
             .zip(self.folders.size);
         match self.folders.excludes.leave_out(root, path) {
             Some(true) => Answer::Excluded,
-            _ if self.found.is_some() => Answer::Perhaps(Reason::Unreadable),
             _ if is_one != Some(true) && self.folders.crosses_mounts != Some(true) => {
                 Answer::Perhaps(Reason::Mount)
             }

@@ -62,6 +62,10 @@ pub(super) struct Version {
     /// Whether it is the newest good backup of its item.
     pub(super) is_current: bool,
     pub(super) store: Store,
+    /// When all that it holds was last read back.
+    pub(super) read_back: Option<i64>,
+    /// Whether it may not be restorable.
+    pub(super) is_damaged: bool,
     /// What is known of it as a volume of Velero.
     pub(super) volume: Option<Box<VolumeCopy>>,
 }
@@ -98,6 +102,12 @@ impl Holder {
             usual_since: target.usual_since,
             read: None,
         }
+    }
+
+    /// With `usual-since`, the user has accepted the loss of what was in a backup of this time.
+    pub(super) fn accepts(&self, time: i64) -> bool {
+        let time = jiff::Timestamp::from_second(time).unwrap_or_default();
+        Some(jiff::tz::TimeZone::UTC.to_datetime(time).date()) <= self.usual_since
     }
 
     /// Whether it has not been read, and may hold more than is known.
@@ -160,6 +170,8 @@ impl Holder {
                         is_scheduled: false,
                         is_current,
                         store,
+                        read_back: None,
+                        is_damaged: false,
                         volume: None,
                     },
                 ));
@@ -202,9 +214,19 @@ impl Holder {
             } else {
                 time.saturating_add_unsigned(lasts.as_secs())
             };
+            let (read_back, is_damaged) = match (volume, &held) {
+                (Some(copy), _) => (copy.read_back, copy.is_damaged),
+                (_, Held::Dataset(_)) => (
+                    state.last_read_back(&item),
+                    state.read_back.as_ref().is_some_and(|one| one.is_doubtful),
+                ),
+                _ => (state.last_verified(&item), false),
+            };
             Some((
                 held,
                 Version {
+                    read_back,
+                    is_damaged,
                     time,
                     deadline,
                     is_scheduled,
@@ -257,7 +279,10 @@ fn oldest(state: &TargetState, store: Store) -> Option<Version> {
         .map(|(_, part, _)| part.last)
         .min();
     let (time, deadline) = lacking.map_or((time, deadline), |last| (time.min(last), last));
+    let expected = state.watched().filter(|(_, record)| record.is_expected());
     Some(Version {
+        read_back: expected.map(|(item, _)| state.last_verified(item)).min()?,
+        is_damaged: false,
         time,
         deadline,
         is_scheduled: true,

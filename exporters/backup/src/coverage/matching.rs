@@ -1,6 +1,6 @@
 //! Pure: what all targets together have of one claim or dataset.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use super::data::{Data, Originals};
@@ -11,6 +11,7 @@ use super::stores::{Stores, is_store};
 use crate::model::Held;
 use crate::model::coverage::{Location, Reason};
 use crate::model::original::{Dataset, Usage, Volume};
+use crate::model::read_back::Checked;
 use crate::parse::snapshot_name::matches;
 
 /// A dataset counts its metadata too: so many bytes say nothing.
@@ -45,8 +46,24 @@ pub(super) struct Matches<'a> {
     pub(super) is_waiting: bool,
     /// The backups that are known to be no copy of it, by target and time.
     pub(super) refuted: Vec<(&'a str, i64)>,
+    /// By target: when its copy was last read back, in seconds since 1970.
+    pub(super) read_back: BTreeMap<&'a str, i64>,
+    /// By target: the snapshot of restic that has most of it.
+    pub(super) checked: BTreeMap<&'a str, Checked>,
+    /// The targets in whose snapshots it was looked for.
+    searched: BTreeSet<&'a str>,
     /// Whether it is itself a copy.
     pub(super) is_copy: bool,
+}
+
+impl<'a> Matches<'a> {
+    fn was_read(&mut self, target: &'a str, time: Option<i64>, data: &Data<'_>) {
+        // An earlier test was of other data.
+        if let Some(time) = time.filter(|time| *time >= data.created.as_second()) {
+            let newest = self.read_back.entry(target).or_insert(time);
+            *newest = time.max(*newest);
+        }
+    }
 }
 
 /// Whether a pattern names some data, or a dataset or namespace above it.
@@ -136,8 +153,17 @@ impl<'a> Index<'a> {
             .iter()
             .filter(|(_, _, version)| version.time >= data.created.as_second())
         {
-            match folders.holds(data) {
-                Answer::Yes => self.add(target, version, data, &mut found),
+            let (answer, checked) = folders.holds(data, self.is_declared(target, data));
+            if checked.is_some() {
+                found.searched.insert(target);
+            }
+            match answer {
+                Answer::Yes => {
+                    self.add(target, version, data, &mut found);
+                    if let Some(checked) = checked {
+                        self.add_checked(target, version, checked, data, &mut found);
+                    }
+                }
                 _ if !version.is_current => {}
                 Answer::Perhaps(_) if self.location(version, data) == Location::SamePool => {
                     found.causes.push((Reason::SamePool, Some(target)))
@@ -253,8 +279,13 @@ impl<'a> Index<'a> {
         };
         if is_refuted {
             found.refuted.push((target, version.time));
-        } else if read.read_back.as_ref().and_then(|found| found.is_damaged()) == Some(true) {
-            // Nothing says in which files of a damaged repository it is.
+        } else if found.searched.contains(target) {
+            // The snapshot itself has said it. A copy that only `covers` had made was never one.
+            if found.versions.iter().all(|(of, ..)| *of != target) {
+                found.refuted.push((target, version.time));
+            }
+        } else if read.read_back.as_ref().is_some_and(|one| one.is_doubtful) {
+            // Nothing says in which files of a damaged or unread repository it is.
             found.doubts.push((Reason::Unreadable, Some(target)));
         } else {
             self.add(target, version, data, found);
@@ -273,7 +304,8 @@ impl<'a> Index<'a> {
             .is_some_and(|claim| matches!(claim.volume, Volume::HostPath(_)));
         let could_take = match holder.tool {
             "velero" => data.claim.is_some() && !is_host_path,
-            "restic" | "kopia" => data.path.is_some(),
+            "restic" => data.folder().is_some(),
+            "kopia" => data.path.is_some(),
             _ => holder.replica.is_some() && data.dataset.is_some(),
         };
         let is_before = holder
@@ -349,6 +381,13 @@ impl<'a> Index<'a> {
 
     fn add(&self, target: &'a str, version: &'a Version, data: &Data<'_>, found: &mut Matches<'a>) {
         let location = self.location(version, data);
+        if location != Location::SamePool {
+            if version.is_damaged {
+                found.doubts.push((Reason::Unreadable, Some(target)));
+                return;
+            }
+            found.was_read(target, version.read_back, data);
+        }
         match location {
             Location::SamePool => {
                 found.causes.push((Reason::SamePool, Some(target)));
@@ -360,6 +399,24 @@ impl<'a> Index<'a> {
             _ => {}
         }
         found.versions.push((target, location, version));
+    }
+
+    fn add_checked(
+        &self,
+        target: &'a str,
+        version: &Version,
+        checked: Checked,
+        data: &Data<'_>,
+        found: &mut Matches<'a>,
+    ) {
+        if !version.is_current || self.location(version, data) == Location::SamePool {
+            return;
+        }
+        found.was_read(target, checked.sampled, data);
+        let most = found.checked.entry(target).or_insert(checked);
+        if checked.bytes > most.bytes {
+            *most = checked;
+        }
     }
 
     fn location(&self, version: &Version, data: &Data<'_>) -> Location {

@@ -5,8 +5,8 @@
 //! - `matching`, with `folders` and `disks`: which backups have some data, and where they are.
 //! - `lookup` and `devices`: where names, links and devices lead. `stores`: where a server keeps
 //!   the backups.
-//! - `verdict`: the state of each. `outlook`: what is about to expire. `report`: as samples and as
-//!   a table.
+//! - `verdict`: the state of each. `proven`: what reading back has shown. `outlook`: what is about
+//!   to expire. `report`: as samples and as a table.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -39,6 +39,7 @@ mod lookup;
 mod machine;
 mod matching;
 mod outlook;
+mod proven;
 mod report;
 mod stores;
 #[cfg(test)]
@@ -221,7 +222,7 @@ impl Coverage {
 
     /// The folders that need a backup, as they were last listed. Blocks until the first lists have
     /// come.
-    pub(crate) fn wanted(&self) -> Wanted {
+    pub(crate) fn wanted(&self, target: &str) -> Wanted {
         self.first_lists.wait();
         let known = lock(&self.known);
         let originals = Originals {
@@ -234,7 +235,8 @@ impl Coverage {
                 .as_ref()
                 .map_or(&[], |(_, datasets)| datasets),
         };
-        wanted::of(originals, &self.config)
+        let covers = known.holders.get(target).map_or(&[][..], |one| &one.covers);
+        wanted::of(originals, &self.config, covers)
     }
 
     /// Takes the contents out of the reading of a target. Blocks.
@@ -363,6 +365,7 @@ impl Coverage {
             report::board(&rows),
             "\nCoverage: the newest copy of each claim and dataset\n".to_owned(),
         );
+        board += &report::not_read_back(&rows, utc(now).as_second());
         board += &report::expiring(&rows, utc(now).as_second());
         let health = self.results.health(now);
         for row in health

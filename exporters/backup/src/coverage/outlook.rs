@@ -112,10 +112,6 @@ fn predecessor(
     })
 }
 
-/// With `usual-since`, the user has accepted the loss of all that is older.
 fn may_be_missed(copy: &VolumeCopy, holder: &Holder) -> bool {
-    let day = jiff::tz::TimeZone::UTC
-        .to_datetime(copy.backup.data_time())
-        .date();
-    copy.bytes >= SMALL && Some(day) > holder.usual_since
+    copy.bytes >= SMALL && !holder.accepts(copy.backup.data_time().as_second())
 }

@@ -12,8 +12,10 @@ use super::verdict::{DataCopy, Row};
 use crate::families as family;
 use crate::model::coverage::{DataType, Location, Reason, State};
 
-/// Four for each of 10,000 claims and datasets.
-const SERIES_LIMIT: usize = 40_000;
+/// Five for each of 10,000 claims and datasets.
+const SERIES_LIMIT: usize = 50_000;
+/// Data that was read back within so many days is not named. A monthly scrub fits.
+const RECENT_DAYS: i64 = 35;
 
 /// The samples. Past the limit, the states are dropped last.
 pub(super) fn samples(rows: &[Row]) -> Snapshot {
@@ -81,6 +83,10 @@ pub(super) fn samples(rows: &[Row]) -> Snapshot {
         }
         out.push_some(&family::DATA_SIZE, [kind.word(), name], *size);
     }
+    for row in rows.iter().filter(|row| row.needs_backup()) {
+        let labels = [row.kind.word(), &row.name];
+        out.push(&family::DATA_READ_BACK, labels, row.read_back.unwrap_or(0));
+    }
     out.finish()
 }
 
@@ -93,26 +99,30 @@ pub(super) fn board(rows: &[Row]) -> String {
         (State::Late, "copy late"),
         (State::Unknown, "copy unknown"),
     ] {
-        let names: Vec<&str> = rows
-            .iter()
-            .filter(|row| row.state == state)
-            .map(|row| row.name.as_str())
-            .collect();
-        let more = names
-            .len()
-            .checked_sub(10)
-            .filter(|more| *more > 0)
-            .map(|more| format!(" and {more} more"));
-        if !names.is_empty() {
-            let _ = writeln!(
-                out,
-                "{title:<16}{}{}",
-                names[..names.len().min(10)].join(", "),
-                more.unwrap_or_default()
-            );
-        }
+        out += &list(title, rows.iter().filter(|row| row.state == state));
     }
     out
+}
+
+/// The line for the top of `explain` about copies that were not read back lately.
+pub(super) fn not_read_back(rows: &[Row], now: i64) -> String {
+    let is_old = |row: &&Row| row.read_back < Some(now - RECENT_DAYS * 86_400);
+    // The others are named above.
+    let covered = rows.iter().filter(|row| row.state == State::Covered);
+    list("not read back", covered.filter(is_old))
+}
+
+fn list<'a>(title: &str, rows: impl Iterator<Item = &'a Row>) -> String {
+    let names: Vec<&str> = rows.map(|row| row.name.as_str()).collect();
+    match names.len() {
+        0 => String::new(),
+        1..=10 => format!("{title:<16}{}\n", names.join(", ")),
+        count => format!(
+            "{title:<16}{} and {} more\n",
+            names[..10].join(", "),
+            count - 10
+        ),
+    }
 }
 
 fn outlooks(rows: &[Row]) -> impl Iterator<Item = (&str, &Outlook)> {
@@ -176,20 +186,35 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
             .as_ref()
             .map(|copy| newest(copy, now))
             .unwrap_or_default();
+        let read_back = match row.read_back {
+            _ if !row.needs_backup() => String::new(),
+            Some(time) => since(time, now),
+            None => "never".to_owned(),
+        };
         [
             row.state.word().to_owned(),
             why.to_owned(),
             row.kind.word().to_owned(),
             row.name.clone(),
             size,
+            read_back,
             copy,
         ]
     };
-    let head = ["STATE", "WHY", "TYPE", "DATA", "SIZE", "NEWEST COPY"].map(str::to_owned);
-    let lines: Vec<[String; 6]> = std::iter::once(head)
+    let head = [
+        "STATE",
+        "WHY",
+        "TYPE",
+        "DATA",
+        "SIZE",
+        "READ BACK",
+        "NEWEST COPY",
+    ]
+    .map(str::to_owned);
+    let lines: Vec<[String; 7]> = std::iter::once(head)
         .chain(rows.iter().map(cells))
         .collect();
-    let widths: [usize; 6] = std::array::from_fn(|column| {
+    let widths: [usize; 7] = std::array::from_fn(|column| {
         lines
             .iter()
             .map(|line| line[column].chars().count())
@@ -241,8 +266,12 @@ fn newest(
         Location::Unknown => "perhaps on the same pool",
         Location::SamePool => "on the same pool",
     };
-    let age = Duration::from_secs(now.saturating_sub(*time).try_into().unwrap_or(0));
-    format!("{target} ({tool}), {}, {place}", ago(age))
+    format!("{target} ({tool}), {}, {place}", since(*time, now))
+}
+
+fn since(time: i64, now: i64) -> String {
+    let seconds = now.saturating_sub(time).try_into().unwrap_or(0);
+    ago(Duration::from_secs(seconds))
 }
 
 fn advice(reason: Reason) -> &'static str {
@@ -275,7 +304,7 @@ fn advice(reason: Reason) -> &'static str {
             "The excludes of a backup cannot be judged. If it is in that backup, add `covers: NAME` to the target."
         }
         Reason::Part => {
-            "Its backup has failed, is empty, or holds only a part of it. If that part is enough, add `covers: NAME` to the target."
+            "Its backup has failed, is empty, or holds only a part of it. Check excludes and permissions. If data was removed on purpose, set `usual-since` of the target to that day."
         }
         Reason::Unnamed => {
             "A backup does not say which volumes it has. If this is one of them, add `covers: NAME` to the target."

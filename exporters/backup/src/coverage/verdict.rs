@@ -10,6 +10,7 @@ use super::disks::Naming;
 use super::holdings::Holder;
 use super::matching::{Index, Matches, Why, names};
 use super::outlook::Outlook;
+use super::proven::Proven;
 use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
 
@@ -28,11 +29,17 @@ pub(super) struct Row {
     pub(super) target: Option<String>,
     pub(super) copy: Option<DataCopy>,
     pub(super) size: Option<u64>,
+    /// When a copy of it was last read back, in seconds since 1970.
+    pub(super) read_back: Option<i64>,
     /// `None` for a dataset, and until Velero has been read.
     pub(super) outlook: Option<Outlook>,
 }
 
 impl Row {
+    pub(super) fn needs_backup(&self) -> bool {
+        !matches!(self.state, State::Scratch | State::Copy)
+    }
+
     fn with(self, outlook: Option<Outlook>) -> Row {
         let outlook = outlook.map(|outlook| match (self.state, &self.copy) {
             (State::Scratch | State::Copy, _) => Outlook::default(),
@@ -99,6 +106,8 @@ pub(super) struct Remembered {
     /// Whether it needed no backup.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(super) is_scratch: bool,
+    #[serde(flatten)]
+    proven: Proven,
 }
 
 /// What all data is judged by.
@@ -142,6 +151,7 @@ impl Judge<'_> {
             found
                 .doubts
                 .extend(self.blind_spots(data, remembered, unread));
+            remembered.proven.update(&mut found, self.holders);
             let outlook = (knows_volumes && data.claim.is_some())
                 .then(|| Outlook::of(data, &found, self.holders, self.now));
             let row = self.row(data, &found, remembered).with(outlook);
@@ -220,6 +230,8 @@ impl Judge<'_> {
             (State::Copy, of_copy)
         } else if current.is_some() && !has_left_schedule {
             (State::Late, of_copy)
+        } else if let Some(target) = remembered.proven.lost_in(found) {
+            (State::Dropped, (Reason::Part, Some(target)))
         } else if let Some(doubt) = main_doubt(found, copy.as_ref()) {
             (State::Unknown, doubt)
         } else if let Some(earlier) = &remembered.copy {
@@ -240,6 +252,7 @@ impl Judge<'_> {
             target,
             copy,
             size,
+            read_back: remembered.proven.last_read_back(),
             outlook: None,
         }
     }
@@ -256,10 +269,12 @@ impl Judge<'_> {
             } else {
                 &mut by_hand
             };
+            // A walk of several days has seen some of it only in an older snapshot.
+            let seen = found.checked.get(target).and_then(|checked| checked.copy);
             copies.push(DataCopy {
                 target: target.to_owned(),
                 tool: holder.tool.to_owned(),
-                time: version.time,
+                time: version.time.min(seen.unwrap_or(i64::MAX)),
                 deadline: version.deadline,
                 place,
                 is_current: version.is_current,

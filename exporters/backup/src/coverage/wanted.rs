@@ -38,7 +38,7 @@ impl FirstLists {
     }
 }
 
-pub(super) fn of(originals: Originals<'_>, config: &Config) -> Wanted {
+pub(super) fn of(originals: Originals<'_>, config: &Config, covers: &[String]) -> Wanted {
     let is_scratch = |data: &Data<'_>| data.is_scratch() || names(&config.scratch.0, data);
     let (scratch, needed): (Vec<_>, Vec<_>) = originals.data().into_iter().partition(is_scratch);
     let folder = |data: &Data<'_>| {
@@ -48,7 +48,9 @@ pub(super) fn of(originals: Originals<'_>, config: &Config) -> Wanted {
             .and_then(|dataset| dataset.size);
         Some(WantedFolder {
             host: data.disks.host.clone(),
-            path: data.path?.to_owned(),
+            key: data.folder()?.into_owned(),
+            path: data.path.map(str::to_owned).or(data.usual_mount_point())?,
+            is_declared: names(covers, data),
             created: data.created,
             size,
         })

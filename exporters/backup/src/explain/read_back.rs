@@ -14,10 +14,13 @@ pub(super) fn write(read_back: &ReadBack, out: &mut String) {
         read_back.damage.iter().flatten().cloned().collect(),
         out,
     );
+    let claims = read_back.damaged_claims.iter();
+    let claims = claims.map(|claim| format!("{claim} may not be restorable"));
+    lines("DAMAGED", claims.collect(), out);
     if let Some(obstacle) = &read_back.obstacle {
         let _ = writeln!(
             out,
-            "  not read    the files in the newest snapshots: {obstacle}"
+            "  not read    the files in the newest backups: {obstacle}"
         );
     }
     for (presence, title, words) in [
@@ -34,7 +37,7 @@ pub(super) fn write(read_back: &ReadBack, out: &mut String) {
     ] {
         let folders = read_back.contents.iter().flat_map(|(_, folders)| folders);
         let paths: BTreeSet<&String> = folders
-            .filter(|(_, one)| **one == presence)
+            .filter(|(_, one)| one.presence == presence)
             .map(|(path, _)| path)
             .collect();
         lines(

@@ -25,10 +25,15 @@ pub struct Wanted {
 pub(crate) struct WantedFolder {
     /// `None` if it may be on any host.
     pub(crate) host: Option<String>,
+    /// Where it is now.
     pub(crate) path: String,
+    /// The path by which results name it. A job may have mounted it there.
+    pub(crate) key: String,
     pub(crate) created: Timestamp,
     /// The bytes of a dataset with data, before compression.
     pub(crate) size: Option<u64>,
+    /// Whether `covers` of the target names it.
+    pub(crate) is_declared: bool,
 }
 
 /// What a snapshot has of a folder. The best comes first.
@@ -49,6 +54,32 @@ pub(crate) enum Presence {
     Missing,
 }
 
+/// What reading back has shown of a folder. Times are seconds since 1970.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Checked {
+    pub(crate) presence: Presence,
+    /// The time of the oldest snapshot that this comes from.
+    pub(crate) copy: Option<i64>,
+    /// The bytes of its files.
+    pub(crate) bytes: Option<u64>,
+    /// When some of them were last read, and were intact.
+    pub(crate) sampled: Option<i64>,
+}
+
+impl Checked {
+    pub(crate) const UNREAD: Checked = Checked {
+        presence: Presence::Unread,
+        copy: None,
+        bytes: None,
+        sampled: None,
+    };
+
+    /// Whether it has every file of the original.
+    pub(crate) fn is_compared(&self) -> bool {
+        self.presence == Presence::Whole
+    }
+}
+
 label_values! {
     /// Whether the newest backups of a target were read back, or why not.
     #[derive(Default)]
@@ -56,13 +87,13 @@ label_values! {
         /// They were.
         #[default]
         Done = "done",
-        /// Another repository is being read, or this one was changing.
+        /// It is not their turn yet, or the repository was changing.
         Waiting = "waiting",
-        /// The bytes for today are used up, or are too few for the index.
+        /// The bytes for today are used up, or are too few to read everything at once.
         Limit = "limit",
         /// The exporter may not read the data.
         Denied = "denied",
-        /// The store did not answer, or the repository is too large.
+        /// The store did not answer, the repository is too large, or the job that reads it fails.
         Failed = "failed",
         /// The configuration allows no bytes.
         Off = "off",
@@ -78,12 +109,16 @@ pub struct ReadBack {
     pub(crate) obstacle: Option<String>,
     /// What is damaged, in words; `None` until that is known.
     pub(crate) damage: Option<Vec<String>>,
-    /// What counts against the limit of today.
-    pub(crate) bytes_today: u64,
+    /// The claims in damaged repositories, if the source knows their names.
+    pub(crate) damaged_claims: BTreeSet<String>,
+    /// Whether any data may be damaged or unread, unless `contents` says otherwise.
+    pub(crate) is_doubtful: bool,
+    /// What counts against the limit of today, if there is one.
+    pub(crate) bytes_today: Option<u64>,
     /// When a sample of each item was last intact, in seconds since 1970.
     pub(crate) sampled: BTreeMap<String, i64>,
-    /// What the contents of the reading have of the wanted folders, by their paths.
-    pub(crate) contents: Vec<(Folders, BTreeMap<String, Presence>)>,
+    /// What the contents of the reading have of the wanted folders, by their keys.
+    pub(crate) contents: Vec<(Folders, BTreeMap<String, Checked>)>,
 }
 
 impl ReadBack {

@@ -35,6 +35,14 @@ pub(crate) struct VolumeCopy {
     /// The backup that has it, and its name.
     pub(crate) backup: Backup,
     pub(crate) backup_name: String,
+    /// The BackupStorageLocation of that backup.
+    pub(crate) location: String,
+    /// When the oldest backup of the item with this data was complete.
+    pub(crate) first: Timestamp,
+    /// When its repository was last verified with this data in it, in seconds since 1970.
+    pub(crate) read_back: Option<i64>,
+    /// Whether its repository is damaged, or Velero cannot open it.
+    pub(crate) is_damaged: bool,
     /// When the last backup of the item with this data expires.
     pub(crate) expires: Option<Timestamp>,
     /// When the backup after this one starts, if one is expected.
@@ -42,6 +50,13 @@ pub(crate) struct VolumeCopy {
     /// When it is overdue, if it is in an incomplete backup. That of a good one is the deadline of
     /// its item.
     pub(crate) deadline: Option<Timestamp>,
+}
+
+impl VolumeCopy {
+    pub(crate) fn was_read(&mut self, time: Option<Timestamp>) {
+        let time = time.filter(|time| *time >= self.first);
+        self.read_back = self.read_back.max(time.map(Timestamp::as_second));
+    }
 }
 
 impl Volumes {

@@ -9,6 +9,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
+use super::verifications::{OF_CRONJOB, Verifications};
 use super::{Open, Paths, Source};
 use crate::model::Reading;
 use crate::parse::kubernetes::cronjobs;
@@ -54,32 +55,28 @@ impl Open for Config {
 impl Source for Config {
     fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
         let namespace = self.namespace.as_deref();
-        let (cronjobs, jobs) = ask(self.kubeconfig.as_ref(), async |api| {
-            let cronjobs = api
-                .list(
-                    &CRONJOBS,
-                    Selection {
-                        namespace,
-                        selector: &self.selector,
-                    },
-                )
-                .await?;
-            // Jobs do not inherit the labels of their CronJob.
+        let (cronjobs, jobs, verifications) = ask(self.kubeconfig.as_ref(), async |api| {
+            let selector = &self.selector;
+            let chosen = Selection {
+                namespace,
+                selector,
+            };
+            let all = Selection {
+                selector: "",
+                ..chosen
+            };
             Ok((
-                cronjobs,
-                api.list(
-                    &JOBS,
-                    Selection {
-                        namespace,
-                        selector: "",
-                    },
-                )
-                .await?,
+                api.list(&CRONJOBS, chosen).await?,
+                // Jobs do not inherit the labels of their CronJob.
+                api.list(&JOBS, all).await?,
+                Verifications::list(api, all, OF_CRONJOB).await?,
             ))
         })?;
         // The controller that starts the Jobs reads the clock of its host, most often in the same
         // house as this one.
-        Ok(cronjobs::reading(&cronjobs, &jobs, &TimeZone::system()))
+        let mut reading = cronjobs::reading(&cronjobs, &jobs, &TimeZone::system());
+        verifications.add_to_cronjobs(&mut reading);
+        Ok(reading)
     }
 }
 
@@ -117,6 +114,26 @@ mod tests {
             requests[1].starts_with("GET /apis/batch/v1/jobs?limit=100 "),
             "{requests:?}"
         );
+    }
+
+    #[test]
+    fn the_verification_of_the_cluster_counts_for_its_rsync() {
+        let shipped = include_str!("../../../../deploy/cluster/parts/offsite/rsync.yaml");
+        let cronjob = |text| {
+            let mut job: serde_json::Value = parse("job", text).unwrap();
+            job["metadata"]["creationTimestamp"] = "2026-01-01T00:00:00Z".into();
+            job["status"]["lastSuccessfulTime"] = "2026-01-02T00:00:00Z".into();
+            job
+        };
+        let items = Vec::from_iter(shipped.split("\n---\n").map(cronjob));
+        let list = serde_json::json!({"items": items}).to_string();
+        let server = ApiServer::with(&[("/cronjobs", &list), ("/jobs", r#"{"items": []}"#)]);
+        let folder = tempfile::tempdir().unwrap();
+        let kubeconfig = server.kubeconfig(folder.path());
+        let text = format!("{{selector: backup=yes, kubeconfig: {kubeconfig}}}");
+        let mut config: Config = parse("cronjobs", &text).unwrap();
+        let reading = config.read(Timestamp::UNIX_EPOCH).unwrap();
+        assert!(reading.items["velero/rsync"].verified.is_some());
     }
 
     #[test]

@@ -32,6 +32,7 @@ pub mod s3;
 pub mod store;
 pub(crate) mod target;
 pub mod velero;
+mod verifications;
 pub mod volumesnapshots;
 pub mod zfs;
 

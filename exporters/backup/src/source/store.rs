@@ -23,6 +23,9 @@ pub use address::{Address, AddressError, RestAddress, S3Address};
 use rest::Rest;
 use s3::S3;
 
+/// Restic spreads its packs evenly, so this is a repository of some 200 TB.
+const MOST_PACKS_IN_FOLDER: usize = 50_000;
+
 /// Something that holds named files in folders. It has no method that writes.
 pub trait Store: Send {
     /// The files of a folder, in no order. A folder that is not there has none.
@@ -72,13 +75,28 @@ pub trait Store: Send {
     /// As [`Store::list`].
     fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
         let mut packs = Vec::new();
-        for folder in 0..=u8::MAX {
-            packs.extend(self.list(
-                &format!("data/{folder:02x}"),
-                limit.saturating_sub(packs.len()),
-            )?);
+        self.each_pack(&mut |pack| {
+            if packs.len() <= limit {
+                packs.push(pack);
+            }
+        })?;
+        if packs.len() > limit {
+            return Err(Failure::new(FailureKind::Oversized, "list", "data"));
         }
         Ok(packs)
+    }
+
+    /// Hands over the same files, however many there are.
+    ///
+    /// # Errors
+    /// As [`Store::list`].
+    fn each_pack(&mut self, each: &mut dyn FnMut(Entry)) -> Result<(), Failure> {
+        for folder in 0..=u8::MAX {
+            for pack in self.list(&format!("data/{folder:02x}"), MOST_PACKS_IN_FOLDER)? {
+                each(pack);
+            }
+        }
+        Ok(())
     }
 
     /// Bytes that can still be written, if the store says so.

@@ -9,13 +9,15 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
+use super::verifications::{OF_VELERO, Verifications};
 use super::{Open, Paths, Source, claims};
 use crate::model::Reading;
+use crate::model::read_back::{Progress, ReadBack};
 use crate::model::volumes::Volumes;
 use crate::parse::kubernetes::velero::Installation;
 
-mod drill;
 mod expiry;
+mod read_back;
 
 pub(crate) const SCHEDULES: Resource = Resource {
     group: "velero.io",
@@ -35,11 +37,18 @@ const POD_VOLUME_BACKUPS: Resource = Resource {
     name: "podvolumebackups",
     ..SCHEDULES
 };
+const REPOSITORIES: Resource = Resource {
+    name: "backuprepositories",
+    ..SCHEDULES
+};
 const DATA_UPLOADS: Resource = Resource {
     version: "v2alpha1",
     name: "datauploads",
     ..SCHEDULES
 };
+
+const NO_REPOSITORIES: &str = "The exporter may not list BackupRepositories, so it does not see which are \
+                               damaged. Apply the new `backup-rbac.yaml`, or upgrade the chart.";
 
 /// The key `velero` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -66,6 +75,7 @@ impl Open for Config {
             file,
             memory: None,
             volumes: Volumes::default(),
+            found: None,
         })
     }
 
@@ -85,11 +95,13 @@ struct Reader {
     /// `None` until the file was read.
     memory: Option<expiry::Memory>,
     volumes: Volumes,
+    found: Option<ReadBack>,
 }
 
 impl Source for Reader {
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        let (mut reading, mut volumes) = self.config.list()?;
+        let (mut reading, mut volumes, found) = self.config.list(now)?;
+        self.found = Some(found);
         let before = self
             .memory
             .take()
@@ -107,41 +119,50 @@ impl Source for Reader {
         Ok(reading)
     }
 
+    fn take_read_back(&mut self) -> Option<ReadBack> {
+        self.found.take()
+    }
+
     fn volumes(&mut self) -> Volumes {
         std::mem::take(&mut self.volumes)
     }
 }
 
 impl Source for Config {
-    fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
-        Ok(self.list()?.0)
+    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+        Ok(self.list(now)?.0)
     }
 }
 
 impl Config {
-    fn list(&self) -> Result<(Reading, Volumes), Failure> {
+    fn list(&self, now: Timestamp) -> Result<(Reading, Volumes, ReadBack), Failure> {
         let namespace = Selection {
             namespace: Some(&self.namespace),
             selector: "",
         };
-        let (installation, claims, drills) = ask(self.kubeconfig.as_ref(), async |api| {
-            let mut installation = Installation {
-                schedules: api.list(&SCHEDULES, namespace).await?,
-                backups: api.list(&BACKUPS, namespace).await?,
-                locations: api.list(&LOCATIONS, namespace).await?,
-                volumes: api.list(&POD_VOLUME_BACKUPS, namespace).await?,
-            };
-            match api.list(&DATA_UPLOADS, namespace).await {
-                // Velero has this kind since 1.12.
-                Err(failure) if failure.kind == FailureKind::Absent => {}
-                uploads => installation.volumes.extend(uploads?),
-            }
-            Ok((
-                installation,
-                claims::if_allowed(api, None).await?,
-                drill::Drills::list(api, namespace).await?,
-            ))
-        })?;
+        let (installation, claims, jobs, repositories) =
+            ask(self.kubeconfig.as_ref(), async |api| {
+                let mut installation = Installation {
+                    schedules: api.list(&SCHEDULES, namespace).await?,
+                    backups: api.list(&BACKUPS, namespace).await?,
+                    locations: api.list(&LOCATIONS, namespace).await?,
+                    volumes: api.list(&POD_VOLUME_BACKUPS, namespace).await?,
+                };
+                match api.list(&DATA_UPLOADS, namespace).await {
+                    // Velero has this kind since 1.12.
+                    Err(failure) if failure.kind == FailureKind::Absent => {}
+                    uploads => installation.volumes.extend(uploads?),
+                }
+                let claims = claims::if_allowed(api, None).await?;
+                let jobs = Verifications::list(api, namespace, OF_VELERO).await?;
+                let repositories = match api.list(&REPOSITORIES, namespace).await {
+                    // The permissions of earlier releases lack this kind, and Velero has it since 1.10.
+                    Err(failure) if failure.kind == FailureKind::Denied => None,
+                    Err(failure) if failure.kind == FailureKind::Absent => Some(Vec::new()),
+                    listed => Some(listed?),
+                };
+                Ok((installation, claims, jobs, repositories))
+            })?;
         // The API server has an empty list for a namespace that does not exist.
         if installation.schedules.is_empty() && installation.locations.is_empty() {
             let nothing = Failure::new(
@@ -153,12 +174,21 @@ impl Config {
                 "there is no BackupStorageLocation; `kubectl get schedules -A` shows where it is",
             ));
         }
-        let (mut reading, volumes) = installation.by_volume(claims.as_deref().unwrap_or_default());
-        drills.add_to(&mut reading);
+        let (mut reading, mut volumes) =
+            installation.by_volume(claims.as_deref().unwrap_or_default());
+        jobs.add_to_schedules(&mut reading);
+        let listed = repositories.as_deref().unwrap_or_default();
+        let mut found = read_back::of(listed, &jobs, &mut volumes, &mut reading, now);
+        if repositories.is_none() {
+            reading.notes.push(NO_REPOSITORIES.to_owned());
+            if found.progress != Progress::Off {
+                found.progress = Progress::Denied;
+            }
+        }
         reading
             .notes
             .extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
-        Ok((reading, volumes))
+        Ok((reading, volumes, found))
     }
 }
 
@@ -208,7 +238,7 @@ mod tests {
             (10, 2, None)
         );
         let requests = server.requests();
-        assert_eq!(requests.len(), 7);
+        assert_eq!(requests.len(), 8);
         assert!(
             requests[..5]
                 .iter()
@@ -231,6 +261,7 @@ mod tests {
                 {
                     Some((_, list)) => response(200, list),
                     None if target.contains("/cronjobs?") => response(403, "{}"),
+                    None if target.contains("/backuprepositories?") => response(403, "{}"),
                     None => response(status, body),
                 }
             }))
@@ -245,6 +276,7 @@ mod tests {
             "{:?}",
             denied.notes
         );
+        assert!(denied.notes.iter().any(|note| note == NO_REPOSITORIES));
         assert_eq!(
             with_claims(200, r#"{"items": []}"#).unwrap().originals,
             None

@@ -120,12 +120,17 @@ impl TargetState {
             .as_ref()
             .and_then(|read_back| read_back.sampled.get(item))
             .copied();
-        sampled.max(
-            self.items
-                .get(item)
-                .and_then(|item| item.verified)
-                .map(Timestamp::as_second),
-        )
+        sampled.max(self.last_verified(item))
+    }
+
+    /// The same for a verification alone.
+    pub(crate) fn last_verified(&self, item: &str) -> Option<i64> {
+        let item = self.items.get(item)?;
+        // Velero has a repository for each namespace, and a test of a Schedule reads one of them.
+        if item.verify_failed.is_some() || self.volumes.storage.is_some() {
+            return None;
+        }
+        item.verified.map(Timestamp::as_second)
     }
 
     /// Whether reading back has found damage.

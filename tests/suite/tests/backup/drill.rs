@@ -6,6 +6,8 @@ use gjallarhorn_rig::peer::{given, provide};
 
 use super::*;
 
+mod repositories;
+
 /// For a backup or a drill on a busy machine.
 const LONG: Duration = Duration::from_secs(1200);
 /// A claim with nothing in it, and one that somebody else has put into the namespace of the copy.
@@ -26,18 +28,20 @@ struct Cluster {
 }
 
 impl Cluster {
-    /// One image has Velero, busybox and kubectl, and stands in for those of the drill.
+    /// One image has Velero, kopia, busybox and kubectl, and stands in for those of the CronJobs.
     fn start() -> Result<Self> {
         let (velero, which) = (given("GJALLARHORN_VELERO")?, |name| {
             provide("conda.sh", &["which", name])
         });
         let (minio, mc) = (which("minio")?, which("mc")?);
+        let kopia = given("GJALLARHORN_KOPIA")?;
         let cluster = Self {
             node: Node::start()?,
             folder: temporary()?,
         };
         cluster.shell(&format!(
             r#"cp -r '{velero}' "$work/root" && cd "$work/root" && mkdir bin && mkdir -m 1777 tmp
+               cp '{kopia}' bin/kopia
                cp "$(which busybox)" "$(which kubectl)" bin/ && bin/busybox --list | grep -vx busybox | xargs -I% ln -s busybox bin/%
                # kubectl needs the dynamic loader.
                ldd /bin/true | grep -o '/[^ ]*' | xargs cp --parents -L -t ."#
@@ -127,6 +131,8 @@ fn the_drill_passes_only_if_the_file_comes_back() -> Result<()> {
     cluster.drill("good", "came back whole from monday")?;
     cluster.shows(&[
         "backup_verified_timestamp_seconds{target=t,item=nightly}",
+        "backup_data_read_back_timestamp_seconds{type=claim,data=restore-drill/sample} 1",
+        "backup_data_read_back_timestamp_seconds{type=claim,data=default/empty} 0",
         "data=restore-drill/sample,state=covered",
         "data=default/empty,state=none,reason=part",
         "expires         the last copy of restore-drill/sample",

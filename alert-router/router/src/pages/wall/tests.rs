@@ -222,6 +222,27 @@ fn a_backup_says_when_it_was_read_back() {
     );
 }
 
+#[test]
+fn the_coverage_counts_what_was_read_back_and_names_the_rest() {
+    let mut responses = recorded(&[]);
+    let mut add = |query: &str, data: &str, value: &str| {
+        let metric = json!({"instance": "odin:19134", "data": data});
+        let at = queries().iter().position(|one| one.contains(query));
+        responses[at.unwrap()].push(Series {
+            metric: serde_json::from_value(metric).unwrap(),
+            value: (9000.0, value.to_owned()),
+        });
+    };
+    add("\"covered\"", "", "3");
+    for (data, value) in [("tank/vms", "0"), ("home/<b>", "0"), ("home/db", "1")] {
+        add("backup_data_read_back", data, value);
+    }
+    let view = view(Vec::new(), tiles(&responses).0);
+    let page = render_with(view, details(&responses), &Default::default());
+    assert!(page.contains("1 of 3 read back in 35 days"), "{page}");
+    assert!(page.contains("not home/&#60;b&#62; and 1 more"), "{page}");
+}
+
 /// The tiles with series of the alert rules that remember a fault, which was last seen so many
 /// minutes ago.
 fn with_fault(labels: &Value, alert_state: &str, fires: bool, minutes: i64) -> Vec<Tile> {

@@ -12,6 +12,7 @@ use super::read_back::{self, ReadBack};
 use super::tile::Places;
 pub use super::tile::{Alert, Fact, Kind, State, Tile};
 pub use crate::api::prometheus::Series;
+use crate::pages::read_back::{self as shares, Share};
 
 /// All queries, the alerts last.
 #[must_use]
@@ -21,6 +22,7 @@ pub fn queries() -> Vec<String> {
         .map(Query::text)
         .chain([
             read_back::QUERY.to_owned(),
+            shares::QUERY.to_owned(),
             basics::query(),
             judge::QUERY.to_owned(),
         ])
@@ -31,14 +33,17 @@ pub fn queries() -> Vec<String> {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Details {
     pub(super) read_back: ReadBack,
+    /// By host.
+    pub(super) shares: BTreeMap<String, Share>,
     pub(super) basics: Basics,
 }
 
 /// From the responses to [`queries`].
 pub(super) fn details(responses: &[Vec<Series>]) -> Details {
     match responses.get(QUERIES.len()..) {
-        Some([read_back, basics, ..]) => Details {
+        Some([read_back, shares, basics, ..]) => Details {
             read_back: ReadBack::of(read_back),
+            shares: Share::of(shares),
             basics: Basics::of(basics),
         },
         _ => Details::default(),

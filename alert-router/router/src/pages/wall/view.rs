@@ -207,6 +207,9 @@ fn words(tile: &Tile, details: &Details) -> Vec<String> {
 
 /// What a tile shows in small type, so that three rows of tiles fit a touch screen.
 fn small_words(tile: &Tile, details: &Details) -> Vec<String> {
+    if let (Kind::Coverage, Some(share)) = (tile.kind, details.shares.get(&tile.host)) {
+        return [share.count()].into_iter().chain(share.others(1)).collect();
+    }
     match details.read_back.age(tile) {
         Some(age) if age.is_finite() => vec![format!("read back {} ago", seconds(age))],
         Some(_) => vec!["never read back".into()],

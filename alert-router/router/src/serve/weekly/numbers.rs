@@ -10,6 +10,7 @@ use crate::api::Api;
 use crate::api::prometheus::{Series, query};
 use crate::frame::ago;
 use crate::names::without_port;
+use crate::pages::read_back::{self, Share};
 
 pub(super) const NO_DATA: &str = "no data";
 
@@ -46,9 +47,14 @@ impl Numbers {
             .await?
             .into_iter()
             .max_by(|one, other| one.1.total_cmp(&other.1));
+        // The report has room only for the first lines.
+        let mut backups = backups(api).await?;
+        let faults = backups.iter().take_while(|line| !line.contains(": made "));
+        let behind_faults = faults.count();
+        backups.splice(behind_faults..behind_faults, shares(api).await?);
         Ok(Numbers {
             pools: pools(api).await?,
-            backups: backups(api).await?,
+            backups,
             hottest: hottest
                 .iter()
                 .map(|((host, _), celsius)| format!("{host}: up to {celsius:.0} °C"))
@@ -155,6 +161,16 @@ async fn backups(api: &Api) -> Result<Vec<String>, String> {
             (age, format!("made {}{read}", when(age)))
         })
     }))
+}
+
+/// `odin: 9 of 11 read back in 35 days, not home/photos, tank/vms`.
+async fn shares(api: &Api) -> Result<Vec<String>, String> {
+    let line = |(host, share): (String, Share)| match share.others(5) {
+        Some(others) => format!("{host}: {}, {others}", share.count()),
+        None => format!("{host}: {}", share.count()),
+    };
+    let shares = Share::of(&query(api, read_back::QUERY).await?);
+    Ok(shares.into_iter().map(line).collect())
 }
 
 /// The ages of the items of a backup that have a schedule, or else the age of its newest item.

@@ -3,12 +3,14 @@
 use super::*;
 use crate::model::coverage::{Location, Reason, State};
 use crate::model::original::{Usage, Volume};
+use crate::model::read_back::ReadBack;
 use crate::model::{Backup, Content, Excludes, Folders, Held, Item, Outcome, Schedule, Storage};
 use crate::state::Plan;
 
 mod folders;
 mod lasting;
 mod places;
+mod proven;
 
 const HOUR: i64 = 3600;
 const NOW: i64 = 10_000 * HOUR;
@@ -133,6 +135,21 @@ impl House {
 
     /// A target with these items is read.
     fn read(&self, target: &str, items: impl IntoIterator<Item = Item>) {
+        self.read_with(target, items, None);
+    }
+
+    fn wanted(&self, target: &str) -> Wanted {
+        let claims = self.claims.clone().map(|all| (Timestamp::now(), all));
+        lock(&self.coverage.known).claims = claims;
+        self.coverage.wanted(target)
+    }
+
+    fn read_with(
+        &self,
+        target: &str,
+        items: impl IntoIterator<Item = Item>,
+        read_back: Option<ReadBack>,
+    ) {
         let items = items
             .into_iter()
             .enumerate()
@@ -157,6 +174,7 @@ impl House {
         };
         let found = self.coverage.find(target, &mut reading);
         state.read(reading, &plan, at(NOW));
+        state.read_back = read_back.map(Arc::new);
         self.coverage.learn(
             target,
             found,

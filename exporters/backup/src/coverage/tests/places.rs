@@ -384,6 +384,10 @@ fn the_copy_of_a_volume_is_compared_with_its_dataset() {
             String::new(),
         );
         let copy = VolumeCopy {
+            location: String::new(),
+            first: at(NIGHT),
+            read_back: None,
+            is_damaged: false,
             item,
             uid: None,
             bytes,

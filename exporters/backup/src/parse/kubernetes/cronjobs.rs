@@ -56,6 +56,8 @@ pub struct Name {
     pub name: String,
     /// Its namespace.
     pub namespace: String,
+    #[serde(rename = "creationTimestamp")]
+    pub(crate) created: Option<Timestamp>,
     #[serde(default)]
     labels: HashMap<String, String>,
 }
@@ -71,6 +73,10 @@ impl Work {
     #[must_use]
     pub fn has_label(&self, label: &str, value: &str) -> bool {
         self.label(label) == Some(value)
+    }
+
+    pub(crate) fn full_name(&self) -> String {
+        format!("{}/{}", self.metadata.namespace, self.metadata.name)
     }
 
     pub(crate) fn label(&self, label: &str) -> Option<&str> {

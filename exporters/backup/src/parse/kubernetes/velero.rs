@@ -23,6 +23,7 @@ mod backup;
 mod copies;
 mod history;
 mod location;
+mod repository;
 #[cfg(test)]
 mod tests;
 mod volume;
@@ -31,6 +32,7 @@ pub use backup::Backup;
 use backup::{Run, Stage};
 use history::{History, SNAPSHOTS};
 pub use location::Location;
+pub(crate) use repository::Repository;
 pub use volume::Volume;
 
 /// The item of backups that belong to no Schedule.

@@ -24,6 +24,14 @@ impl<'a> Blob<'a> {
     /// # Errors
     /// `Malformed` of [`Unreadable`].
     pub fn new(decrypted: &'a [u8], is_compressed: bool) -> Result<Blob<'a>, Unreadable> {
+        Blob::streamed(decrypted, is_compressed)
+    }
+
+    /// The same while they arrive.
+    pub(crate) fn streamed(
+        decrypted: impl Read + 'a,
+        is_compressed: bool,
+    ) -> Result<Blob<'a>, Unreadable> {
         let content = if is_compressed {
             file::zstd(decrypted)?
         } else {

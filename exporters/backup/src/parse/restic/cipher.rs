@@ -6,6 +6,7 @@ use std::fmt;
 use aes::cipher::{BlockCipherEncrypt as _, KeyInit as _, KeyIvInit as _, StreamCipher as _};
 use aes::{Aes128, Aes256};
 use poly1305::Poly1305;
+use poly1305::universal_hash::UniversalHash as _;
 
 /// Bytes before the ciphertext (the initialization vector), and behind it (the authentication
 /// code).
@@ -52,16 +53,53 @@ impl Key {
         ctr::Ctr128BE::<Aes256>::new(&self.encrypt.into(), vector.into()).apply_keystream(text);
     }
 
-    /// The authentication code of a ciphertext. The bits of `r` that must be zero are cleared by
-    /// [`Poly1305`].
+    /// The authentication code of a ciphertext.
     pub(super) fn code(&self, vector: &[u8; BLOCK], text: &[u8]) -> [u8; BLOCK] {
+        self.begin_code(vector).compute_unpadded(text).into()
+    }
+
+    /// The bits of `r` that must be zero are cleared by [`Poly1305`].
+    fn begin_code(&self, vector: &[u8; BLOCK]) -> Poly1305 {
         let mut nonce = (*vector).into();
         Aes128::new(&self.mac_k.into()).encrypt_block(&mut nonce);
         let mut one_time = [0; 2 * BLOCK];
         one_time[..BLOCK].copy_from_slice(&self.mac_r);
         one_time[BLOCK..].copy_from_slice(&nonce);
         Poly1305::new(&one_time.into())
-            .compute_unpadded(text)
-            .into()
+    }
+}
+
+/// Decrypts in pieces. Their content counts only if the last one is accepted.
+pub(crate) struct Decryption<'a> {
+    key: &'a Key,
+    /// `None` before the first piece.
+    state: Option<(ctr::Ctr128BE<Aes256>, Poly1305)>,
+}
+
+impl<'a> Decryption<'a> {
+    pub(crate) fn new(key: &'a Key) -> Self {
+        Decryption { key, state: None }
+    }
+
+    /// Replaces a piece by its content. All but the last one must be whole blocks of 16 bytes.
+    /// `None` if the pieces are not what was encrypted.
+    pub(crate) fn next(&mut self, piece: &mut Vec<u8>, is_last: bool) -> Option<()> {
+        if self.state.is_none() {
+            let vector = *piece.first_chunk::<BLOCK>()?;
+            piece.drain(..BLOCK);
+            let cipher = ctr::Ctr128BE::new(&self.key.encrypt.into(), &vector.into());
+            self.state = Some((cipher, self.key.begin_code(&vector)));
+        }
+        let (cipher, code) = self.state.as_mut()?;
+        if is_last {
+            let stored = piece.split_off(piece.len().checked_sub(BLOCK)?);
+            if code.clone().compute_unpadded(piece)[..] != stored {
+                return None;
+            }
+        } else {
+            code.update_padded(piece);
+        }
+        cipher.apply_keystream(piece);
+        Some(())
     }
 }

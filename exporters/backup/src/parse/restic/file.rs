@@ -136,7 +136,7 @@ pub(super) fn reader(content: &[u8]) -> Result<Box<dyn Read + '_>, Unreadable> {
     }
 }
 
-pub(super) fn zstd(compressed: &[u8]) -> Result<Box<dyn Read + '_>, Unreadable> {
+pub(super) fn zstd<'a>(compressed: impl Read + 'a) -> Result<Box<dyn Read + 'a>, Unreadable> {
     Ok(Box::new(
         StreamingDecoder::new_with_max_window_size(compressed, WINDOW)
             .map_err(|error| not_zstd(&error))?,

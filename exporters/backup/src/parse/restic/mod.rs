@@ -18,6 +18,7 @@ pub(crate) mod testing;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use cipher::Decryption;
 pub use cipher::Key;
 pub use file::{Id, Unreadable};
 pub use group::{Group, GroupBy};

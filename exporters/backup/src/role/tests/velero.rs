@@ -5,6 +5,8 @@ use serde_json::{Value, json};
 
 use super::*;
 
+mod repositories;
+
 const MIB: u64 = 1 << 20;
 /// The bytes of a volume that failed.
 const FAILED: u64 = u64::MAX;

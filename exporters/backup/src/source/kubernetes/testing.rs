@@ -41,7 +41,13 @@ impl ApiServer {
         ApiServer::start(move |target| {
             let path = target.split('?').next().unwrap_or_default();
             match lists.iter().find(|(name, _)| path.ends_with(name)) {
-                Some((_, objects)) => response(200, &page(objects, target).to_string()),
+                Some((_, objects)) => {
+                    let chosen = objects.iter().filter(|one| has_label(one, target));
+                    response(
+                        200,
+                        &page(&Vec::from_iter(chosen.cloned()), target).to_string(),
+                    )
+                }
                 None => response(404, "404 page not found"),
             }
         })
@@ -90,6 +96,16 @@ pub(crate) fn page(objects: &[Value], target: &str) -> Value {
         String::new()
     };
     json!({"kind": "List", "metadata": {"resourceVersion": "7", "continue": next}, "items": objects[from..to]})
+}
+
+/// Whether an object has the label that a selector without a value asks for.
+fn has_label(object: &Value, target: &str) -> bool {
+    match target.split_once("labelSelector=") {
+        Some((_, label)) if !label.contains("%3D") => {
+            object["metadata"]["labels"][label.replace("%2F", "/")].is_string()
+        }
+        _ => true,
+    }
 }
 
 /// A whole HTTP response.

@@ -5,25 +5,23 @@
 //! what is running. [`read_back`] looks into the newest snapshots.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
-use std::sync::Mutex;
 
 use gjallarhorn_service::failure::chain;
-use gjallarhorn_service::secret::{Secret, SecretFile, environment};
-use gjallarhorn_service::{Failure, FailureKind, lock};
+use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
 
 use super::store::{Entry, Store};
 use super::{Open as _, Paths, Source};
 use crate::model::read_back::{ReadBack, Wanted};
 use crate::model::{Backup, Gone, Outcome, Reading};
-use crate::parse::restic::{Id, Key, KeyFile, Snapshot, file};
+use crate::parse::restic::{Id, Key, Snapshot, file};
 
 mod config;
 mod excerpt;
 mod grouping;
 mod hosts;
 mod items;
+mod keys;
 mod locks;
 mod memory;
 mod paths;
@@ -35,6 +33,7 @@ mod tags;
 mod tests;
 
 pub use config::Config;
+use keys::Keys;
 use locks::Locks;
 use read_back::{Opened, Reader};
 use snapshots::Snapshots;
@@ -43,7 +42,6 @@ use snapshots::Snapshots;
 const MOST_FILES: usize = 50_000;
 /// More locks are not read.
 const MOST_LOCKS: usize = 1000;
-const MOST_KEYS: usize = 100;
 /// Longer files are not read, compressed or not. A snapshot names every path that was given to
 /// `restic backup`.
 const FILE_LIMIT: usize = 4 << 20;
@@ -52,16 +50,6 @@ const FILE_LIMIT: usize = 4 << 20;
 /// store that does not work.
 const MOST_REFUSED: usize = 10;
 
-/// Testing a password takes 32 MiB: one at a time in the whole process.
-static PASSWORD_TEST: Mutex<()> = Mutex::new(());
-
-/// A password, and the key files that it was tried on.
-#[derive(PartialEq, Eq)]
-struct Attempt {
-    password: Secret,
-    files: Vec<String>,
-}
-
 /// The files in the folder `snapshots`.
 type Listed<'a> = BTreeMap<Id, &'a Entry>;
 
@@ -69,10 +57,8 @@ type Listed<'a> = BTreeMap<Id, &'a Entry>;
 struct Restic {
     config: Config,
     store: Box<dyn Store>,
-    /// The master key, once a password gave it.
-    key: Option<Key>,
-    /// The last attempt to find the key, if it failed, and why: the same would fail again.
-    refused: Option<(Attempt, String)>,
+    /// `None` without a password.
+    keys: Option<Keys>,
     snapshots: Snapshots,
     /// Snapshots that could not be read, and are in the log.
     reported: BTreeSet<Id>,
@@ -94,17 +80,14 @@ impl Source for Restic {
         if listed.is_empty() {
             self.check_repository()?;
         }
-        let password_file = self.config.password_file.clone();
-        let unreadable = password_file
-            .map(|file| self.read_snapshots(&listed, &file))
-            .transpose()?;
+        let unreadable = self.read_snapshots(&listed)?;
         // Locks are worth less than snapshots: if they cannot be read, they are left out.
         let locks = locks.filter(|locks| locks.len() <= MOST_LOCKS);
         let has_locks = locks.is_some();
         self.locks.read(
             locks.unwrap_or_default(),
             self.store.as_mut(),
-            self.key.as_ref(),
+            self.keys.as_ref().and_then(Keys::known),
         );
         let reading = match unreadable {
             Some(_) => self.by_snapshots(&listed, now)?,
@@ -146,14 +129,14 @@ fn by_file_times(listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
 
 impl Restic {
     fn new(config: Config, store: Box<dyn Store>, paths: &Paths) -> Restic {
+        let keys = |file| Keys::new(file, config.location());
         Restic {
+            keys: config.password_file.clone().map(keys),
             reader: Reader::new(&config, paths),
             wanted: None,
             found: None,
             config,
             store,
-            key: None,
-            refused: None,
             snapshots: Snapshots::default(),
             reported: BTreeSet::new(),
             locks: Locks::default(),
@@ -167,12 +150,12 @@ impl Restic {
             .filter(|stored| self.config.wants(&stored.origin))
             .collect();
         let grouped = grouping::group(&chosen, self.config.group_by)?;
-        if let Some((wanted, key)) = self.wanted.take().zip(self.key.as_ref()) {
+        if let Some((wanted, keys)) = self.wanted.take().zip(self.keys.as_mut()) {
             let good = items::good_ones(grouped.groups.iter().chain(&grouped.extra), now);
             self.found = Some(self.reader.update(
                 Opened {
                     store: self.store.as_mut(),
-                    key,
+                    keys,
                     listed,
                 },
                 &good,
@@ -201,29 +184,29 @@ impl Restic {
         }
     }
 
-    /// Brings the snapshots up to date, and returns how many files cannot be read.
-    fn read_snapshots(&mut self, listed: &Listed, password: &SecretFile) -> Result<u64, Failure> {
-        let is_new_key = self.key.is_none();
-        let mut unreadable = self.read_new(listed, password)?;
+    /// Brings the snapshots up to date, and returns how many files cannot be read. `None` without a
+    /// password.
+    fn read_snapshots(&mut self, listed: &Listed) -> Result<Option<u64>, Failure> {
+        let Some(keys) = &mut self.keys else {
+            return Ok(None);
+        };
+        let is_new_key = keys.known().is_none();
+        let key = keys.get(self.store.as_mut())?;
+        let unreadable = self.read_new(listed, &key)?;
+        // Nothing fits the key: another repository stands in the place of the old one.
         if unreadable > 0 && self.snapshots.is_empty() && !is_new_key {
-            // Nothing fits the key: another repository stands in the place of the old one.
-            self.key = None;
-            unreadable = self.read_new(listed, password)?;
+            self.keys.iter_mut().for_each(Keys::forget);
+            return self.read_snapshots(listed);
         }
-        Ok(unreadable)
+        Ok(Some(unreadable))
     }
 
     /// Reads the snapshots that were not read before, and returns how many of them cannot be read.
     /// What was read is kept if it fails on the way.
-    fn read_new(&mut self, listed: &Listed, password: &SecretFile) -> Result<u64, Failure> {
-        let key = self
-            .key
-            .clone()
-            .map_or_else(|| self.find_key(password), Ok)?;
-        self.key = Some(key.clone());
+    fn read_new(&mut self, listed: &Listed, key: &Key) -> Result<u64, Failure> {
         let (mut problems, mut refused) = (BTreeMap::new(), 0);
         for (id, entry) in self.snapshots.keep_listed(listed) {
-            match read_snapshot(self.store.as_mut(), id, &key) {
+            match read_snapshot(self.store.as_mut(), id, key) {
                 Ok(snapshot) => self.snapshots.add(id, snapshot, entry.modified),
                 Err(failure) => match failure.kind {
                     // Deleted since the folder was listed.
@@ -265,58 +248,6 @@ impl Restic {
             );
         }
         self.reported = problems.keys().copied().collect();
-    }
-
-    /// The master key, from the key file that has the password.
-    fn find_key(&mut self, password_file: &SecretFile) -> Result<Key, Failure> {
-        // `restic init --insecure-no-password` makes a key with the empty password.
-        let is_empty = password_file.is_empty(&environment);
-        let password = if is_empty {
-            Secret::new("")
-        } else {
-            password_file.read_private(&environment)?
-        };
-        let files = self
-            .store
-            .list("keys", MOST_KEYS)?
-            .into_iter()
-            .map(|entry| entry.name)
-            .collect();
-        let attempt = Attempt { password, files };
-        let denied = |why: &str| {
-            Failure::new(FailureKind::Denied, "open", self.config.location()).because(why)
-        };
-        if let Some((before, why)) = &self.refused
-            && *before == attempt
-        {
-            return Err(denied(why));
-        }
-        let mut why = format!("no key of the repository has the password in {password_file}");
-        if is_empty {
-            why.push_str(", which is empty");
-        }
-        for file in &attempt.files {
-            let parsed = KeyFile::parse(&self.store.get(&format!("keys/{file}"), FILE_LIMIT)?);
-            let fits = |key: KeyFile| memory::check(key.memory(), Path::new("/")).map(|()| key);
-            match parsed.map_err(|error| error.to_string()).and_then(fits) {
-                Ok(file) => {
-                    let _one_at_a_time = lock(&PASSWORD_TEST);
-                    // restic itself takes quotes in the file for a part of the password.
-                    let (written, password) =
-                        (attempt.password.as_written(), attempt.password.reveal());
-                    if let Some(key) = file
-                        .open(written)
-                        .or_else(|| file.open(Some(password).filter(|one| *one != written)?))
-                    {
-                        return Ok(key);
-                    }
-                }
-                Err(error) => why = format!("{why}; the key {file} was not tried: {error}"),
-            }
-        }
-        let failure = denied(&why);
-        self.refused = Some((attempt, why));
-        Err(failure)
     }
 }
 

@@ -4,6 +4,7 @@
 //! An item that is not made of one host and one set of paths may hold several jobs, each with its
 //! own pace.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
@@ -262,10 +263,20 @@ pub(super) fn folders(stored: &Stored) -> Option<Folders> {
     })
 }
 
-fn job_of(stored: &Stored) -> (&str, &[String], &[String]) {
-    (
-        &stored.origin.host,
-        &stored.origin.paths,
-        &stored.origin.excludes,
-    )
+/// `/tank/photos` for `/tank/photos/.zfs/snapshot/NAME`.
+pub(super) fn without_zfs_snapshot(path: &str) -> Cow<'_, str> {
+    let Some((dataset, rest)) = path.split_once("/.zfs/snapshot/") else {
+        return path.into();
+    };
+    match rest.split_once('/') {
+        Some((_, below)) => format!("{dataset}/{below}").into(),
+        None if dataset.is_empty() => "/".into(),
+        None => dataset.into(),
+    }
+}
+
+fn job_of(stored: &Stored) -> (&str, Vec<Cow<'_, str>>, &[String]) {
+    let origin = &stored.origin;
+    let paths = origin.paths.iter().map(|path| without_zfs_snapshot(path));
+    (&origin.host, paths.collect(), &origin.excludes)
 }

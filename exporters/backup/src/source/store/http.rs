@@ -19,23 +19,28 @@ const BODY_LIMIT: usize = 8 * 1024 * 1024;
 const CA_LIMIT: usize = 256 * 1024;
 
 thread_local! {
-    /// The client of the last request, with its `ca_file`. It takes several open files, too many to
+    /// The client of the last request, with its settings. It takes several open files, too many to
     /// keep for each of hundreds of targets, and is closed when the thread of a reading ends. A TLS
     /// error closes it too, because `ca_file` may have changed.
-    static OPEN: Cell<Option<(Option<PathBuf>, Runtime, Client)>> = const { Cell::new(None) };
+    static OPEN: Cell<Option<(Http, Runtime, Client)>> = const { Cell::new(None) };
 }
 
 /// A client for one server. It keeps its connection open between the requests of a reading.
-#[derive(Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Http {
     ca_file: Option<PathBuf>,
+    /// The maximum size of a response.
+    pub(super) body_limit: usize,
 }
 
 impl Http {
     /// A client that trusts the certificates in `ca_file` besides the public ones. The file is not
     /// read yet.
     pub(crate) fn new(ca_file: Option<PathBuf>) -> Http {
-        Http { ca_file }
+        Http {
+            ca_file,
+            body_limit: BODY_LIMIT,
+        }
     }
 
     /// Sends a GET request and returns the response, whatever its status. `failed` creates the
@@ -47,14 +52,14 @@ impl Http {
         failed: impl Fn(FailureKind) -> Failure,
     ) -> Result<Response, Failure> {
         let (runtime, client) = match OPEN.take() {
-            Some((ca_file, runtime, client)) if ca_file == self.ca_file => (runtime, client),
+            Some((settings, runtime, client)) if settings == *self => (runtime, client),
             _ => self.open()?,
         };
         let response =
             request(url, headers).and_then(|request| runtime.block_on(client.send(request)));
         match &response {
             Err(error) if error.kind == ErrorKind::Tls => {}
-            _ => OPEN.set(Some((self.ca_file.clone(), runtime, client))),
+            _ => OPEN.set(Some((self.clone(), runtime, client))),
         }
         response.map_err(|error| failed(kind(&error)).because(advice(&error)))
     }
@@ -67,7 +72,7 @@ impl Http {
             .transpose();
         let settings = Settings {
             deadline: DEADLINE,
-            body_limit: BODY_LIMIT,
+            body_limit: self.body_limit,
             extra_roots: extra_roots.map_err(not_absent)?,
             plain_anywhere: true,
             proxies: Proxies::from_environment(&environment),

@@ -1,6 +1,8 @@
 //! A repository on a restic REST server (restic's `doc/REST_backend.rst`): rest-server, or
 //! `rclone serve restic`.
 
+use std::borrow::Cow;
+
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_client::Response;
@@ -16,6 +18,9 @@ use super::{Entry, Store, range, ranged, within};
 /// Version 2 of the list format has names and sizes. There is no format with times.
 const LIST: &str = "application/vnd.x.restic.rest.v2";
 
+/// The server lists all packs in one response. So many bytes hold 250,000 of them.
+const BODY_LIMIT: usize = 24 << 20;
+
 /// A repository on a REST server.
 #[derive(Debug)]
 pub struct Rest {
@@ -25,8 +30,9 @@ pub struct Rest {
 }
 
 #[derive(Deserialize)]
-struct Listed {
-    name: String,
+struct Listed<'a> {
+    #[serde(borrow)]
+    name: Cow<'a, str>,
     size: u64,
 }
 
@@ -34,7 +40,8 @@ impl Rest {
     /// A store at this address. No request is sent yet.
     #[must_use]
     pub fn new(address: RestAddress, access: Access) -> Rest {
-        let http = Http::new(access.ca_file.clone());
+        let mut http = Http::new(access.ca_file.clone());
+        http.body_limit = BODY_LIMIT;
         Rest {
             address,
             access,
@@ -87,35 +94,46 @@ impl Rest {
             BASE64_STANDARD.encode(format!("{user}:{}", password.reveal()))
         )))
     }
-}
 
-impl Store for Rest {
-    fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure> {
+    fn each(
+        &mut self,
+        folder: &str,
+        limit: usize,
+        each: &mut dyn FnMut(Entry),
+    ) -> Result<(), Failure> {
         let response = match self.request("list", &format!("{folder}/"), None) {
             // If `config` is missing too, there is no repository here, perhaps because its disk is
             // not mounted.
             Err(failure) if failure.kind == FailureKind::Absent => {
-                return self.request("find", "config", None).map(|_| Vec::new());
+                return self.request("find", "config", None).map(drop);
             }
             response => response?,
         };
         let failed =
             |kind| Failure::new(kind, "list", format!("rest:{}{folder}/", self.address.url));
-        let listed: Vec<Listed> = serde_json::from_slice(&response.body).map_err(|_| {
+        let listed: Vec<Listed<'_>> = serde_json::from_slice(&response.body).map_err(|_| {
             failed(FailureKind::Malformed)
                 .because("the response is not a list; is this the address of a restic REST server?")
         })?;
         if listed.len() > limit {
             return Err(failed(FailureKind::Oversized).because(format!("more than {limit} files")));
         }
-        Ok(listed
-            .into_iter()
-            .map(|Listed { name, size }| Entry {
-                name,
+        for Listed { name, size } in listed {
+            each(Entry {
+                name: name.into_owned(),
                 size,
                 modified: None,
-            })
-            .collect())
+            });
+        }
+        Ok(())
+    }
+}
+
+impl Store for Rest {
+    fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure> {
+        let mut files = Vec::new();
+        self.each(folder, limit, &mut |file| files.push(file))?;
+        Ok(files)
     }
 
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
@@ -138,8 +156,8 @@ impl Store for Rest {
         )
     }
 
-    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
-        self.list("data", limit)
+    fn each_pack(&mut self, each: &mut dyn FnMut(Entry)) -> Result<(), Failure> {
+        self.each("data", usize::MAX, each)
     }
 }
 

@@ -25,6 +25,8 @@ use sign::{GetRequest, Keys, sign};
 /// The maximum number of pages of one list. Pages may be empty, so the number of objects alone is
 /// no limit.
 const MOST_PAGES: usize = 100;
+/// Some 16 TB.
+const MOST_PAGES_OF_PACKS: usize = 1000;
 
 /// Which objects are listed, by their whole keys. Lists are sorted by key.
 #[derive(Clone, Copy, Default)]
@@ -228,13 +230,28 @@ impl Store for S3 {
         ranged(response, offset, length, &what)
     }
 
-    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
-        let mut packs = self.objects("data/", "", limit)?;
-        for pack in &mut packs {
-            pack.name
-                .drain(..pack.name.rfind('/').map_or(0, |slash| slash + 1));
+    /// One list for all folders takes fewer requests.
+    fn each_pack(&mut self, each: &mut dyn FnMut(Entry)) -> Result<(), Failure> {
+        let prefix = format!("{}data/", self.address.prefix);
+        let selection = Selection {
+            prefix: &prefix,
+            ..Selection::default()
+        };
+        let mut next = None;
+        for _ in 0..MOST_PAGES_OF_PACKS {
+            let page = self.page(selection, next.as_deref())?;
+            for mut pack in page.objects {
+                pack.name
+                    .drain(..pack.name.rfind('/').map_or(0, |slash| slash + 1));
+                each(pack);
+            }
+            next = page.next;
+            if next.is_none() {
+                return Ok(());
+            }
         }
-        Ok(packs)
+        let failure = Failure::new(FailureKind::Oversized, "list", self.location(&prefix));
+        Err(failure.because(format!("there are more than {MOST_PAGES_OF_PACKS} pages")))
     }
 }
 

@@ -5,7 +5,8 @@
 //! - [`snapshots`]: what is kept of a long list of snapshots, and the item that it makes. [`pace`]:
 //!   when the next one is due.
 //! - [`received`]: whether a dataset is a copy.
-//! - [`replica`]: which snapshots of a copy came from the original.
+//! - [`replica`]: which snapshots of a copy came from the original. [`scrub`]: when they were read
+//!   back.
 //! - [`tree`], [`mounts`], [`data`], [`survey`]: which datasets there are, where they are mounted,
 //!   whether something is in them, and which are copies. The list of all datasets and `discover`
 //!   use them too.
@@ -26,6 +27,7 @@ mod pace;
 mod reader;
 mod received;
 mod replica;
+mod scrub;
 pub(crate) mod snapshots;
 pub(crate) mod survey;
 mod target;
@@ -107,7 +109,8 @@ impl Config {
 
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
-        Box::new(Reader::new(self.clone(), child::datasets(paths)))
+        let file = crate::memory::read_back_file(&paths.state, &paths.target);
+        Box::new(Reader::new(self.clone(), child::datasets(paths), file))
     }
 
     fn open_scheduled(&self, paths: &Paths) -> Box<dyn Source> {

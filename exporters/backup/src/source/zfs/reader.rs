@@ -3,12 +3,16 @@
 use std::time::Duration;
 
 use gjallarhorn_service::Failure;
+use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::state::StateFile;
 use gjallarhorn_zfs::source::datasets::Datasets;
 use jiff::Timestamp;
 
+use super::scrub::Scrubs;
 use super::target::Known;
 use super::{Config, tree};
 use crate::model::Reading;
+use crate::model::read_back::ReadBack;
 use crate::source::Source;
 
 /// A pool that is imported for its backup may be there for a minute. While it is away, a reading
@@ -32,10 +36,18 @@ pub(super) struct Reader {
     /// the clock may be set meanwhile.
     often_for: Duration,
     next_in: Option<Duration>,
+    file: StateFile,
+    /// `None` until the file was read.
+    scrubs: Option<Scrubs>,
+    found: Option<ReadBack>,
 }
 
 impl Reader {
-    pub(super) fn new(config: Config, datasets: Result<Datasets, Failure>) -> Reader {
+    pub(super) fn new(
+        config: Config,
+        datasets: Result<Datasets, Failure>,
+        file: StateFile,
+    ) -> Reader {
         let often_for = if config.is_elsewhere() {
             AFTER_START
         } else {
@@ -47,7 +59,32 @@ impl Reader {
             known: Known::default(),
             often_for,
             next_in: None,
+            file,
+            scrubs: None,
+            found: None,
         }
+    }
+
+    fn read_back(&mut self, now: Timestamp) -> Result<Option<ReadBack>, Failure> {
+        let datasets = self.datasets.as_mut().map_err(|failure| failure.again())?;
+        let Some(pool) = datasets.pool(self.config.dataset.pool())? else {
+            return Ok(None);
+        };
+        let before = match self.scrubs.take() {
+            Some(scrubs) => scrubs,
+            None => self.file.load_or_default("scrubs")?,
+        };
+        let scrubs = self.scrubs.insert(before.clone());
+        let found = scrubs.update(&pool, &self.known.held, now);
+        if *scrubs != before
+            && let Err(failure) = self.file.store(scrubs)
+        {
+            tracing::warn!(
+                error = chain(&failure),
+                "cannot store which snapshots were scrubbed"
+            );
+        }
+        Ok(Some(found))
     }
 }
 
@@ -72,7 +109,13 @@ impl Source for Reader {
         let pause = OFTEN.max(large);
         self.next_in = (!self.often_for.is_zero()).then_some(pause);
         self.often_for = self.often_for.saturating_sub(pause);
-        reading
+        let reading = reading?;
+        self.found = self.read_back(now)?;
+        Ok(reading)
+    }
+
+    fn take_read_back(&mut self) -> Option<ReadBack> {
+        self.found.take()
     }
 
     fn next_in(&self) -> Option<Duration> {

@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use super::data::{Counts, is_scratch};
 use super::dataset::{Dataset, Found};
 use super::mounts::Mounts;
+use super::scrub;
 use super::tree::{self, Tree};
 use super::{Config, Name, check};
 use crate::model::content::{Content, Held, Storage};
@@ -26,6 +27,8 @@ pub(super) struct Known {
     /// By the path below the dataset that is configured.
     datasets: BTreeMap<String, Dataset>,
     counts: Counts,
+    /// The items of the last reading that have snapshots.
+    pub(super) held: Vec<scrub::Held>,
 }
 
 /// One reading while it is made.
@@ -85,12 +88,14 @@ impl Known {
             lost: BTreeSet::new(),
         };
         let mut interrupted = 0;
+        self.held.clear();
         for found in all.values() {
             let known = self.datasets.entry(found.path.to_owned()).or_default();
             interrupted += u64::from(
                 known.is_interrupted(found.own.and_then(|own| own.resume_token.clone()), now),
             );
             let items = known.read(datasets, config, *found, now)?;
+            self.held.extend(held(config, *found, &items));
             round.add(datasets, &mut self.counts, *found, items)?;
         }
         let mut reading = round.finish();
@@ -140,6 +145,20 @@ impl Known {
             contents.for_each(|content| content.is_current = !is_left);
         }
     }
+}
+
+fn held(config: &Config, found: Found<'_>, items: &BTreeMap<Series, Item>) -> Vec<scrub::Held> {
+    let Some(own) = found.own else {
+        return Vec::new();
+    };
+    let with_snapshots = items.iter().filter(|(_, item)| !item.backups.is_empty());
+    let held = with_snapshots.map(|(series, _)| scrub::Held {
+        item: item_name(found.path, series.label()),
+        dataset: config.dataset.below(found.path),
+        created: own.creation,
+        snapshots_changed: own.snapshots_changed,
+    });
+    held.collect()
 }
 
 /// The datasets of the target, or of its original. Those that are excluded are among them, but not

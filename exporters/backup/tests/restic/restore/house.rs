@@ -26,6 +26,8 @@ pub(super) struct House {
     /// Shell commands that mount its file systems.
     pub(super) mounts: String,
     options: String,
+    /// The name that its job gives to restic.
+    pub(super) host: &'static str,
 }
 
 pub(super) fn pick<T: Clone>(dice: &mut Dice, all: &[T]) -> T {
@@ -41,6 +43,7 @@ impl House {
             dice: Dice::new(seed),
             mounts,
             options,
+            host: "odin",
         };
         for folder in ["tank/k8s", "other"] {
             house.repository.write(&format!("{folder}/readme"), 100);
@@ -164,11 +167,14 @@ impl House {
                 ("other", "../tank"),
             ],
         );
+        // A job in a container has another name.
+        self.host = pick(&mut self.dice, &["odin", "odin", "Odin.lan", "home"]);
         // A snapshot that was forgotten has left the blobs of two claims in packs of their own.
         format!(
             "\"$restic\" {suite} -q backup tank/k8s/pvc-[01] && rm -f r/snapshots/*
-             cd {within} && {{ {} \"$restic\" {suite} -q backup --host odin{} {paths} || [ $? = 3 ]; }}",
+             cd {within} && {{ {} \"$restic\" {suite} -q backup --host {}{} {paths} || [ $? = 3 ]; }}",
             self.someone(),
+            self.host,
             self.options
         )
     }
@@ -182,15 +188,20 @@ impl House {
             "pack cut",
             "pack changed",
             "index deleted",
+            "config deleted",
+            "config changed",
+            "key deleted",
+            "key changed",
         ];
         let kind = self
             .dice
             .chance(333)
             .then(|| pick(&mut self.dice, &kinds))?;
-        let folder = self.repository.path(if kind == "index deleted" {
-            "r/index"
-        } else {
-            "r/data"
+        let folder = self.repository.path(match kind.split(' ').next() {
+            Some("index") => "r/index",
+            Some("config") => "r/config",
+            Some("key") => "r/keys",
+            _ => "r/data",
         });
         let files = self
             .repository
@@ -206,7 +217,7 @@ impl House {
         fs::remove_file(&path).unwrap();
         match kind {
             "pack cut" => fs::write(path, &bytes[..length / 2]).unwrap(),
-            "pack changed" => {
+            "pack changed" | "config changed" | "key changed" => {
                 bytes[length / 3] ^= 1;
                 fs::write(path, bytes).unwrap();
             }

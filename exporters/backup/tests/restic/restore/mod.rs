@@ -14,7 +14,7 @@ use super::*;
 
 mod house;
 
-use house::House;
+use house::{House, pick};
 
 impl House {
     /// Runs shell commands in its folder, with its file systems mounted.
@@ -68,8 +68,17 @@ impl House {
         }
     }
 
-    /// The page of an exporter that reads the repository at `address`.
-    fn page(&mut self, exporter: &Path, api: &str, address: &str) -> String {
+    /// The page of an exporter that reads the repository at `address`, and whether its limit is low.
+    fn page(&mut self, exporter: &Path, api: &str, address: &str) -> (String, bool) {
+        // The lower ones end a walk early, or are too low for the index.
+        let limits = match address.starts_with('/') {
+            true => ["20kB", "50kB", "100kB"],
+            false => ["1MB", "6MB", "12MB"],
+        };
+        let limit = pick(&mut self.dice, &limits);
+        let is_limited = self.dice.chance(300);
+        // Without `covers`, the snapshots of another host are not looked at.
+        let is_declared = self.host == "home" || self.dice.chance(300);
         let secret = |name: &str, text: String| {
             let path = self.repository.path(name);
             fs::write(&path, text).unwrap();
@@ -89,16 +98,21 @@ impl House {
         if address.starts_with("s3:") {
             restic["credentials-file"] = json!(keys);
         }
+        if is_limited {
+            restic["read-back-per-day"] = json!(limit);
+        }
+        let covers: &[&str] = if is_declared { &["home"] } else { &[] };
         let coverage = json!({"host": "odin", "datasets": false, "kubeconfig": secret("kubeconfig", kubeconfig.to_string())});
-        let config = json!({"backup": {"coverage": coverage, "targets": {"r": {"restic": restic, "offsite": true}}}});
+        let config = json!({"backup": {"coverage": coverage, "targets": {"r": {"restic": restic, "offsite": true, "covers": covers}}}});
         secret("exporter.yaml", config.to_string());
         let someone = self.someone();
         // On the disk of the claims, the repository would be no copy.
-        self.shell(&format!(
+        let page = self.shell(&format!(
             "(cd r && mount -t tmpfs usb \"$PWD\" && cp -a . \"$PWD\")
-             {someone} '{}' once --role backup --config exporter.yaml --state-dir state",
+             {someone} '{}' once --role backup --config exporter.yaml --state-dir state || [ $? = 1 ]",
             exporter.display()
-        ))
+        ));
+        (page, is_limited)
     }
 
     /// The contents of the files that a restore brings back.
@@ -151,7 +165,7 @@ fn compare(seeds: Range<u64>, minio: Option<&Minio>) {
             _ => folder,
         };
         house.list_claims(served.path());
-        let page = house.page(&exporter, &api.url, &address);
+        let (page, is_limited) = house.page(&exporter, &api.url, &address);
         // Restic asks for a damaged file again and again for minutes, except 0.18 in a folder.
         let restored = if damage.is_some() {
             house.restore(NEW, "r")
@@ -159,7 +173,7 @@ fn compare(seeds: Range<u64>, minio: Option<&Minio>) {
             house.restore(suite, &address)
         };
         assert!(
-            damage.is_some() || page.contains("backup_damaged{target=\"r\"} 0"),
+            damage.is_some() || is_limited || page.contains("backup_damaged{target=\"r\"} 0"),
             "seed {seed}: {job}\n{page}"
         );
         for (number, claim) in house.claims.iter().enumerate() {
@@ -172,6 +186,10 @@ fn compare(seeds: Range<u64>, minio: Option<&Minio>) {
                 claim.files.iter().all(|file| restored.contains(file)),
                 state.contains("\"covered\""),
             );
+            // Under a low limit, only a wrong yes is a mistake.
+            if is_limited && is_back && !is_covered {
+                continue;
+            }
             if is_back != is_covered {
                 println!(
                     "seed {seed}, claim {number} ({}, {damage:?}, {address}): {state}\n{job}",

@@ -15,11 +15,14 @@ use crate::model::volumes::{VolumeCopy, Volumes};
 use crate::model::{Content, Held, Outcome};
 
 /// The newest copy of a claim with data in it, or without if it has no other.
+#[derive(Clone, Copy)]
 struct Newest {
     /// How many usable Backups are newer.
     age: usize,
     bytes: u64,
     expires: Option<Timestamp>,
+    /// When the oldest Backup with this data was complete.
+    first: Timestamp,
 }
 
 /// Adds what the Backups of an item have to `volumes`, and returns their contents.
@@ -80,6 +83,7 @@ pub(super) fn add(
             age,
             bytes,
             expires,
+            first,
         },
     ) in newest(&usable, name_of)
     {
@@ -94,6 +98,10 @@ pub(super) fn add(
                 bytes,
                 backup: run.result.clone(),
                 backup_name: run.backup.metadata.name.clone(),
+                location: run.backup.spec.storage_location.clone(),
+                first,
+                read_back: None,
+                is_damaged: false,
                 expires,
                 next: None,
                 deadline: None,
@@ -124,26 +132,20 @@ fn newest<'a>(
             let Some(name) = name_of(volume) else {
                 continue;
             };
-            let (bytes, expires) = (volume.bytes(), run.backup.status.expiration);
-            let newer = found.entry((name, volume.claim_uid())).or_insert(Newest {
+            let this = Newest {
                 age,
-                bytes,
-                expires,
-            });
-            match (newer.bytes, bytes) {
+                bytes: volume.bytes(),
+                expires: run.backup.status.expiration,
+                first: run.result.finished,
+            };
+            let newer = found.entry((name, volume.claim_uid())).or_insert(this);
+            match (newer.bytes, this.bytes) {
                 (_, 0) => {}
-                (0, _) => {
-                    *newer = Newest {
-                        age,
-                        bytes,
-                        expires,
-                    }
-                }
+                (0, _) => *newer = this,
                 _ => {
-                    newer.expires = newer
-                        .expires
-                        .zip(expires)
-                        .map(|(one, other)| one.max(other))
+                    let both = newer.expires.zip(this.expires);
+                    newer.expires = both.map(|(one, other)| one.max(other));
+                    newer.first = this.first;
                 }
             }
         }

@@ -4,17 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use gjallarhorn_service::{Failure, FailureKind};
-use jiff::Timestamp;
 
 use super::super::{FILE_LIMIT, Listed};
 use super::catalog::Catalog;
-use super::locate::{Found, Locator};
+use super::locate::Found;
 use super::meter::{Meter, Phase, Stop};
-use super::original::Original;
 use super::proof::{Proof, Proofs};
 use super::repository::{Loaded, Repository, index_files};
+use super::search::{Search, Start, Top};
 use super::subject::Subject;
-use super::walk::{Goal, Room, Walk};
+use super::walk::{Room, Walk};
 use crate::model::read_back::Presence;
 use crate::parse::restic::index::Kind;
 use crate::parse::restic::{Id, Key, Snapshot, file, tree};
@@ -22,33 +21,18 @@ use crate::parse::restic::{Id, Key, Snapshot, file, tree};
 /// The most that the sample of one read-back takes.
 const SAMPLE_BYTES: u64 = 16 << 20;
 const SAMPLE_CHUNKS: usize = 256;
-/// The memory for the folders that wait.
-const WAITING_BYTES: usize = 6 << 20;
+/// The folders that wait, in all walks together.
+const WAITING: usize = 16_000;
 
 /// What a read-back works with.
 pub(super) struct Examination<'a> {
     pub(super) key: &'a Key,
+    /// Why restic cannot open the repository.
+    pub(super) fault: Option<String>,
     pub(super) listed: &'a Listed<'a>,
     pub(super) boundaries: BTreeSet<PathBuf>,
     pub(super) per_day: u64,
     pub(super) now: i64,
-}
-
-/// The top of a snapshot.
-#[derive(Clone, Copy)]
-struct Top {
-    tree: Found,
-    /// When its backup began, whatever `--time` said.
-    began: Timestamp,
-}
-
-/// The walks through one snapshot.
-struct Search<'a> {
-    subject: &'a Subject<'a>,
-    whole: Walk<'a>,
-    paths: Vec<(&'a str, Walk<'a>)>,
-    folders: Vec<(&'a str, Walk<'a>)>,
-    has_sample: bool,
 }
 
 impl<'a> Examination<'a> {
@@ -77,66 +61,82 @@ impl<'a> Examination<'a> {
         };
         let catalog = Catalog::new(index_bytes, seed, &proofs.damaged_blobs);
         let mut repository = Repository::open(meter, self.key, &files, catalog)?;
+        repository.is_unusable |= self.fault.is_some();
         verify_again(&mut repository, &proofs.damaged_blobs, sample_bytes)?;
 
-        let is_suspect = proofs.has_damage() || !repository.damaged_files.is_empty();
+        let known = proofs.damage.clone().unwrap_or_default();
+        let mut next = proofs.clone();
+        if self
+            .damaged_files(&repository)
+            .any(|one| !known.contains(&one))
+        {
+            next.snapshots.values_mut().for_each(Proof::doubt);
+        }
+        let is_suspect = proofs.has_damage() || self.damaged_files(&repository).count() > 0;
         let due = subjects
             .iter()
             .filter(|subject| is_suspect || proofs.is_due(subject, self.now));
-        let mut searches = self.search(&mut repository, due, share)?;
-        let known = repository.damaged_blobs.len();
+        let mut searches = self.search(&mut repository, due, &next, share)?;
+        let blobs = repository.damaged_blobs.len();
         sample(&mut repository, &mut searches, sample_bytes)?;
-        let sampled: BTreeSet<u64> = searches
-            .iter()
-            .filter(|search| search.has_sample)
-            .map(|search| search.subject.newest.id)
-            .collect();
-        if repository.damaged_blobs.len() > known
+        let mut sampled = BTreeSet::new();
+        for search in &mut searches {
+            if search.has_sample() {
+                sampled.insert(&search.subject.item);
+            }
+        }
+        // Other files may have the same chunks.
+        if repository.damaged_blobs.len() > blobs
             && repository.meter.require(share + sample_bytes).is_ok()
         {
-            // Other files may have the same chunks.
             searches.clear();
-            searches = self.search(&mut repository, subjects.iter(), share)?;
+            next.snapshots.values_mut().for_each(Proof::doubt);
+            searches = self.search(&mut repository, subjects.iter(), &next, share)?;
         }
 
-        let mut damage = Vec::from_iter(
-            repository
-                .damaged_files
-                .iter()
-                .map(|file| format!("{file} is damaged or gone")),
-        );
-        let has_damage = !damage.is_empty();
-        let broken: Vec<&Subject<'_>> = searches
-            .iter()
-            .filter(|one| one.is_damaged())
-            .map(|one| one.subject)
-            .collect();
-        let words = |one: &&Subject<'_>| {
-            format!(
-                "snapshot {:08x} cannot be restored completely",
-                one.newest.id >> 32
-            )
-        };
-        damage.splice(..0, broken.iter().map(words));
+        let mut broken = Vec::new();
+        let mut is_all_read = true;
+        for mut search in searches {
+            let subject = search.subject;
+            if search.is_damaged() {
+                broken.push(subject);
+                sampled.remove(&subject.item);
+            }
+            let proof = search.proof(self.now);
+            is_all_read &= proof.has_seen_everything();
+            next.snapshots.insert(subject.newest.id, proof);
+        }
+        let mut damage = Vec::from_iter(broken.iter().map(|one| {
+            let id = one.newest.id >> 32;
+            format!("snapshot {id:08x} cannot be restored completely")
+        }));
+        damage.extend(self.damaged_files(&repository));
         // `restic prune` moves blobs, and a disk may have been unplugged.
         if !damage.is_empty()
             && (index_files(repository.meter)? != files || !still_exist(repository.meter, &broken)?)
         {
             return Err(Stop::Later);
         }
-        for search in &searches {
-            proofs
-                .snapshots
-                .insert(search.subject.newest.id, search.proof(has_damage, self.now));
-            if sampled.contains(&search.subject.newest.id)
-                && broken.iter().all(|one| one.item != search.subject.item)
-            {
-                proofs.sampled.insert(search.subject.item.clone(), self.now);
-            }
+        // The damage may be in what was not read.
+        if damage.is_empty() && !is_all_read {
+            damage = known;
         }
-        (proofs.damage, proofs.damaged_blobs, proofs.seed) =
-            (Some(damage), repository.damaged_blobs, seed);
+        next.sampled
+            .extend(sampled.into_iter().map(|item| (item.clone(), self.now)));
+        *proofs = Proofs {
+            damage: Some(damage),
+            damaged_blobs: repository.damaged_blobs,
+            seed,
+            ..next
+        };
         Ok(())
+    }
+
+    /// In words.
+    fn damaged_files(&self, repository: &Repository<'_, '_>) -> impl Iterator<Item = String> {
+        let files = repository.damaged_files.iter();
+        let files = files.map(|file| format!("{file} is damaged or gone"));
+        self.fault.clone().into_iter().chain(files)
     }
 
     /// Walks through snapshots for about `bytes`. The walks take turns, so that a large folder does
@@ -145,84 +145,38 @@ impl<'a> Examination<'a> {
         &'a self,
         repository: &mut Repository<'_, '_>,
         subjects: impl Iterator<Item = &'a Subject<'a>>,
+        proofs: &Proofs,
         bytes: u64,
     ) -> Result<Vec<Search<'a>>, Stop> {
-        let mut searches = subjects
-            .map(|subject| self.begin(repository, subject))
-            .collect::<Result<Vec<_>, _>>()?;
+        let mut searches = Vec::new();
+        for subject in subjects {
+            let earlier = proofs.newest(&subject.series);
+            let start = Start {
+                top: self.top(repository.meter, subject)?,
+                earlier: earlier.map(|(_, proof)| proof.clone()).unwrap_or_default(),
+                was_damaged: proofs.has_damage(),
+                boundaries: &self.boundaries,
+                now: self.now,
+            };
+            searches.push(Search::begin(repository, subject, start)?);
+        }
         let mut walks: Vec<&mut Walk<'_>> = searches.iter_mut().flat_map(Search::walks).collect();
-        let candidates = (16 * SAMPLE_CHUNKS / walks.len().max(1)).clamp(1, SAMPLE_CHUNKS);
-        let (mut room, phase) = (
-            Room {
-                waiting: WAITING_BYTES,
-                candidates,
-            },
-            Phase::new(repository.meter, bytes),
-        );
+        let count = walks.len().max(1);
+        let room = Room {
+            // With one, the folder that was counted last would keep out the next.
+            waiting: (WAITING / count).max(2),
+            candidates: (16 * SAMPLE_CHUNKS / count).clamp(1, SAMPLE_CHUNKS),
+        };
+        let phase = Phase::new(repository.meter, bytes);
         while !walks.is_empty() && phase.allows(repository.meter, 0) {
             for walk in &mut walks {
                 if phase.allows(repository.meter, 0) {
-                    walk.step(repository, &mut room)?;
+                    walk.step(repository, room)?;
                 }
             }
             walks.retain(|walk| !walk.is_done());
         }
         Ok(searches)
-    }
-
-    /// Finds the way to each path and folder.
-    fn begin(
-        &'a self,
-        repository: &mut Repository<'_, '_>,
-        subject: &'a Subject<'a>,
-    ) -> Result<Search<'a>, Stop> {
-        let Top { tree, began } = self.top(repository.meter, subject)?;
-        let spellings = subject
-            .folders
-            .iter()
-            .flat_map(|folder| &folder.spellings)
-            .map(String::as_str);
-        let asked = subject.paths.iter().copied().chain(spellings);
-        let mut locator = match tree {
-            Found::Folder(root) => Some(Locator::new(root, &subject.newest.origin.paths, asked)),
-            _ => None,
-        };
-        let mut find = |path: &str| {
-            locator
-                .as_mut()
-                .map_or(Ok(tree), |locator| locator.find(repository, path))
-        };
-        let (mut paths, mut folders) = (Vec::new(), Vec::new());
-        for path in &subject.paths {
-            paths.push((*path, Walk::new(find(path)?, PathBuf::new(), Goal::AnyData)));
-        }
-        for folder in &subject.folders {
-            let mut found = Found::Link;
-            for path in &folder.spellings {
-                if matches!(found, Found::Link | Found::Other(Presence::Missing)) {
-                    found = find(path)?;
-                }
-            }
-            let original = folder.original.as_ref().map(|_| Original {
-                began,
-                boundaries: &self.boundaries,
-            });
-            let goal = Goal::Everything {
-                original,
-                size: folder.wanted.size,
-            };
-            folders.push((
-                folder.wanted.path.as_str(),
-                Walk::new(found, folder.original.clone().unwrap_or_default(), goal),
-            ));
-        }
-        Ok(Search {
-            subject,
-            whole: Walk::new(tree, PathBuf::new(), Goal::Sample),
-            paths,
-            folders,
-            has_sample: false,
-        })
     }
 
     /// Reads the file of a snapshot again: it may have been damaged since.
@@ -254,43 +208,8 @@ impl<'a> Examination<'a> {
     }
 }
 
-impl<'a> Search<'a> {
-    fn walks(&mut self) -> impl Iterator<Item = &mut Walk<'a>> {
-        self.folders
-            .iter_mut()
-            .chain(&mut self.paths)
-            .map(|(_, walk)| walk)
-            .chain([&mut self.whole])
-    }
-
-    fn is_damaged(&self) -> bool {
-        let mut walks = self
-            .folders
-            .iter()
-            .chain(&self.paths)
-            .map(|(_, walk)| walk)
-            .chain([&self.whole]);
-        walks.any(|walk| walk.presence(false) == Presence::Damaged)
-    }
-
-    fn proof(&self, has_damage: bool, now: i64) -> Proof {
-        let has_damage = has_damage || self.is_damaged();
-        let of = |walks: &[(&str, Walk<'_>)]| {
-            walks
-                .iter()
-                .map(|(path, walk)| ((*path).to_owned(), walk.presence(has_damage)))
-                .collect()
-        };
-        Proof {
-            checked: now,
-            paths: of(&self.paths),
-            folders: of(&self.folders),
-        }
-    }
-}
-
 fn still_exist(meter: &mut Meter<'_>, subjects: &[&Subject<'_>]) -> Result<bool, Stop> {
-    let files = meter.list(|store| store.list("snapshots", super::super::MOST_FILES))?;
+    let files = meter.list("snapshots", super::super::MOST_FILES)?;
     let ids: BTreeSet<u64> = files
         .iter()
         .filter_map(|file| Some(Id::parse(&file.name)?.short()))
@@ -353,13 +272,11 @@ fn sample(
             .values()
             .any(|chunk| results.get(chunk) == Some(&result))
     };
-    for search in searches {
-        search
-            .walks()
-            .filter(|walk| has(walk, Loaded::Damaged))
-            .for_each(Walk::fail);
-        let has_sample = search.walks().any(|walk| has(walk, Loaded::Intact));
-        search.has_sample = has_sample;
+    for walk in searches.iter_mut().flat_map(Search::walks) {
+        walk.tally.has_sample |= has(walk, Loaded::Intact);
+        if has(walk, Loaded::Damaged) {
+            walk.fail();
+        }
     }
     Ok(())
 }

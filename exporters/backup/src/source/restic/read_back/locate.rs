@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::meter::Stop;
-use super::repository::{Loaded, Repository};
+use super::repository::{Chunks, Loaded, Repository};
 use crate::model::read_back::Presence;
 use crate::parse::restic::Id;
 use crate::parse::restic::group::root_of;
@@ -133,10 +133,10 @@ impl<'a> Locator<'a> {
     fn listing(&mut self, repository: &mut Repository<'_, '_>, tree: Id) -> Result<&Listing, Stop> {
         if !self.listings.contains_key(&tree) {
             let (mut entries, mut has_strays) = (BTreeMap::new(), false);
-            let loaded = repository.tree(tree, |repository, node| {
+            let loaded = repository.tree(tree, |chunks, node| {
                 has_strays |= !self.given_names.contains(node.name.as_slice());
                 if self.asked_names.contains(node.name.as_slice()) {
-                    entries.insert(node.name.clone(), found(repository, &node));
+                    entries.insert(node.name.clone(), found(chunks, &node));
                 }
             })?;
             let failed = |why| Listing {
@@ -159,7 +159,7 @@ impl<'a> Locator<'a> {
     }
 }
 
-fn found(repository: &Repository<'_, '_>, node: &Node) -> Found {
+fn found(chunks: Chunks<'_>, node: &Node) -> Found {
     match (
         node.kind,
         node.subtree,
@@ -168,7 +168,7 @@ fn found(repository: &Repository<'_, '_>, node: &Node) -> Found {
         (Kind::Dir, Some(tree), _) => Found::Folder(tree),
         (Kind::Symlink, ..) => Found::Link,
         (_, _, []) => MISSING,
-        (_, _, chunks) if chunks.iter().all(|chunk| repository.has_chunk(*chunk)) => {
+        (_, _, content) if content.iter().all(|chunk| chunks.has(*chunk)) => {
             Found::Other(Presence::Stored)
         }
         _ => Found::Other(Presence::Damaged),

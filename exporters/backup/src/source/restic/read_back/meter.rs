@@ -4,14 +4,17 @@ use std::time::Duration;
 
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
+use crate::parse::restic::Id;
 use crate::source::store::{Entry, Store};
 
 /// Providers charge for requests too, so a request to a server counts as at least so many bytes.
 const REQUEST: u64 = 128 << 10;
+/// 16 MB.
+const MOST_PACKS: usize = 1_000_000;
 /// About so many bytes of a server's list are for one file.
 const LISTED: u64 = 300;
 /// More bytes are not asked for at once, so that a slow line brings them before the timeout.
-const PIECE: usize = 2 << 20;
+pub(super) const PIECE: u64 = 2 << 20;
 /// With the wait for its turn and a last request, a read-back ends before the deadline of its poll.
 const DEADLINE: Duration = Duration::from_secs(200);
 /// The most time for the walks, and for the sample.
@@ -85,17 +88,36 @@ impl<'a> Meter<'a> {
         Ok(())
     }
 
-    pub(super) fn list(
-        &mut self,
-        list: impl FnOnce(&mut dyn Store) -> Result<Vec<Entry>, Failure>,
-    ) -> Result<Vec<Entry>, Stop> {
+    pub(super) fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Stop> {
         self.charge(0)?;
-        let entries = list(self.store)?;
-        if self.is_server {
-            self.used +=
-                (LISTED * u64::try_from(entries.len()).unwrap_or(0)).saturating_sub(REQUEST);
+        let files = self.store.list(folder, limit)?;
+        self.charge_list(files.len());
+        Ok(files)
+    }
+
+    /// The size of each pack by [`Id::short`], sorted.
+    pub(super) fn packs(&mut self) -> Result<Vec<(u64, u64)>, Stop> {
+        self.charge(0)?;
+        let mut packs = Vec::new();
+        self.store.each_pack(&mut |pack| {
+            if packs.len() <= MOST_PACKS {
+                packs.extend(Id::parse(&pack.name).map(|id| (id.short(), pack.size)));
+            }
+        })?;
+        self.charge_list(packs.len());
+        if packs.len() > MOST_PACKS {
+            let failure = Failure::new(FailureKind::Oversized, "list", "the packs");
+            let why = format!("there are more than {MOST_PACKS}");
+            return Err(failure.because(why).into());
         }
-        Ok(entries)
+        packs.sort_unstable();
+        Ok(packs)
+    }
+
+    fn charge_list(&mut self, files: usize) {
+        if self.is_server {
+            self.used += (LISTED * u64::try_from(files).unwrap_or(0)).saturating_sub(REQUEST);
+        }
     }
 
     /// A part of a file; `None` if the file is gone, is too short, or has a bad sector. The caller
@@ -107,10 +129,10 @@ impl<'a> Meter<'a> {
         length: u64,
     ) -> Result<Option<Vec<u8>>, Stop> {
         self.charge(length)?;
-        let whole = usize::try_from(length).unwrap_or(0);
+        let [whole, most] = [length, PIECE].map(|bytes| usize::try_from(bytes).unwrap_or(0));
         let mut bytes = Vec::with_capacity(whole);
-        for at in (offset..offset + length).step_by(PIECE) {
-            let asked = PIECE.min(whole - bytes.len());
+        for at in (offset..offset + length).step_by(most) {
+            let asked = most.min(whole - bytes.len());
             match self.store.get_range(name, at, asked) {
                 Ok(piece) if piece.len() == asked => bytes.extend_from_slice(&piece),
                 Ok(_) => return Ok(None),

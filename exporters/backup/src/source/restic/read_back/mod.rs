@@ -1,8 +1,10 @@
 //! Reading back: whether the newest snapshots have each claim, dataset and path, and whether a
 //! sample of their files is intact.
 //!
-//! This file decides when. [`subject`] says what is looked for, [`examine`] does it, and [`proof`]
-//! keeps the result.
+//! This file decides when. [`subject`] says what is looked for, [`examine`] does it with a
+//! [`search`] of each snapshot, and [`proof`] keeps the result.
+
+use std::collections::BTreeMap;
 
 use gjallarhorn_service::FailureKind;
 use gjallarhorn_service::failure::chain;
@@ -10,11 +12,12 @@ use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::text::bytes;
 use jiff::Timestamp;
 
+use super::keys::Keys;
 use super::snapshots::Groups;
 use super::{Config, Listed, paths};
 use crate::memory;
-use crate::model::read_back::{Presence, Progress, ReadBack, Wanted};
-use crate::parse::restic::{Id, Key};
+use crate::model::read_back::{Checked, Presence, Progress, ReadBack, Wanted};
+use crate::parse::restic::Id;
 use crate::source::store::Store;
 use crate::source::{Open as _, Paths};
 
@@ -25,6 +28,8 @@ mod meter;
 mod original;
 mod proof;
 mod repository;
+mod search;
+mod stream;
 mod subject;
 mod turn;
 mod walk;
@@ -58,7 +63,7 @@ pub(super) struct Reader {
 /// An open repository, and the files of its snapshots.
 pub(super) struct Opened<'a> {
     pub(super) store: &'a mut dyn Store,
-    pub(super) key: &'a Key,
+    pub(super) keys: &'a mut Keys,
     pub(super) listed: &'a Listed<'a>,
 }
 
@@ -91,6 +96,7 @@ impl Reader {
             return ReadBack {
                 progress: Progress::Off,
                 obstacle,
+                bytes_today: Some(0),
                 ..ReadBack::default()
             };
         }
@@ -123,7 +129,13 @@ impl Reader {
         now: i64,
     ) -> Result<(), Stop> {
         let _turn = Turn::take().ok_or(Stop::Later)?;
-        let Opened { store, key, listed } = opened;
+        let Opened {
+            store,
+            keys,
+            listed,
+        } = opened;
+        let fault = keys.fault(store)?;
+        let key = &keys.get(store)?;
         let mut meter = Meter::new(
             store,
             self.is_server,
@@ -137,6 +149,7 @@ impl Reader {
         let (examination, known) = (
             Examination {
                 key,
+                fault,
                 listed,
                 boundaries,
                 per_day: self.per_day,
@@ -199,33 +212,47 @@ impl Reader {
     }
 
     fn report(&self, subjects: &[Subject<'_>]) -> ReadBack {
-        let content = |subject: &Subject<'_>| {
-            let proof = self.proofs.newest(&subject.series).map(|(_, proof)| proof);
-            let presence = |path| {
-                proof
-                    .and_then(|proof| proof.folders.get(path))
-                    .copied()
-                    .unwrap_or(Presence::Unread)
-            };
-            let folders = subject
-                .folders
-                .iter()
-                .map(|folder| (folder.wanted.path.clone(), presence(&folder.wanted.path)));
-            Some((paths::folders(subject.newest)?, folders.collect()))
-        };
-        let (progress, obstacle) = self.obstacle.clone().unzip();
-        ReadBack {
+        let (progress, obstacle) = self.obstacle.clone().or_else(|| self.unread()).unzip();
+        let mut report = ReadBack {
             progress: progress.unwrap_or_default(),
             obstacle,
             damage: self.proofs.damage.clone(),
-            bytes_today: self.proofs.bytes,
+            is_doubtful: self.proofs.has_damage(),
+            bytes_today: Some(self.proofs.bytes),
             sampled: self.proofs.sampled.clone(),
-            contents: subjects
-                .iter()
-                .filter(|subject| !subject.folders.is_empty())
-                .filter_map(content)
-                .collect(),
+            ..ReadBack::default()
+        };
+        for subject in subjects {
+            let proof = self.proofs.newest(&subject.series).map(|(_, proof)| proof);
+            report.is_doubtful |= proof.is_none();
+            let mut folders = BTreeMap::new();
+            for folder in &subject.folders {
+                let path = &folder.wanted.key;
+                let checked = proof.map_or(Checked::UNREAD, |proof| proof.of(path));
+                if !folder.is_namesake || checked.presence != Presence::Stored {
+                    folders.insert(path.clone(), checked);
+                }
+            }
+            if let Some(job) = paths::folders(subject.newest)
+                && !folders.is_empty()
+            {
+                report.contents.push((job, folders));
+            }
         }
+        report
+    }
+
+    /// Why a read-back that has ended has not seen everything.
+    fn unread(&self) -> Option<(Progress, String)> {
+        let mut proofs = self.proofs.snapshots.values();
+        let proof = proofs.find(|proof| proof.has_unread())?;
+        if proof.is_unfinished() {
+            let why = "there are too many directories for one read-back; the next one goes on. \
+                       If that takes days, raise `read-back-per-day`";
+            return Some((Progress::Limit, why.to_owned()));
+        }
+        let why = "a directory is too large or too deep, or has a form that is not known";
+        Some((Progress::Failed, why.to_owned()))
     }
 
     /// Without the file, everything is read again.

@@ -9,6 +9,7 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
 
 use crate::parse::restic::tree::Kind;
 
@@ -25,7 +26,8 @@ pub(super) fn fingerprint(name: &[u8], kind: Kind) -> u64 {
 }
 
 /// What the original has, and a snapshot has not.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "kebab-case")]
 pub(super) struct Lacking {
     /// The bytes in files that were there when the backup began. A folder that cannot be read
     /// counts as one byte.

@@ -6,18 +6,15 @@ use gjallarhorn_service::{Failure, FailureKind};
 
 use super::catalog::{Catalog, MOST_TREES};
 use super::meter::{Meter, Stop};
+use super::stream::Stream;
 use crate::parse::restic::blob::Blob;
 use crate::parse::restic::index::{self, Kind};
 use crate::parse::restic::tree::Node;
 use crate::parse::restic::{Id, Key, Unreadable};
-use crate::source::store::Entry;
 
-/// A longer index file or blob is not read. Restic's largest index file is that of one pack with
-/// 400,000 tiny files.
+/// A longer index file is not read. Restic's largest is that of one pack with 400,000 tiny files.
 const STORED_LIMIT: u64 = 20 << 20;
 const MOST_INDEX_FILES: usize = 20_000;
-/// Some 1.6 TB. More packs are not compared with the index.
-const MOST_PACKS: usize = 100_000;
 /// More damaged files and blobs are not noted.
 const MOST_DAMAGED: usize = 100;
 
@@ -42,19 +39,30 @@ pub(super) struct Repository<'m, 's> {
     pub(super) damaged_files: BTreeSet<String>,
     /// Blobs that the index has, and that are not what was written.
     pub(super) damaged_blobs: BTreeSet<Id>,
-    /// Restic restores nothing while an index file is damaged.
-    has_damaged_index: bool,
+    /// Restic restores nothing without `config`, a key and every index file.
+    pub(super) is_unusable: bool,
+}
+
+/// Which chunks a repository has.
+#[derive(Clone, Copy)]
+pub(super) struct Chunks<'a> {
+    pub(super) catalog: &'a Catalog,
+    damaged: &'a BTreeSet<Id>,
+}
+
+impl Chunks<'_> {
+    /// Whether it is in a pack that exists, and is not known to be damaged.
+    pub(super) fn has(self, chunk: Id) -> bool {
+        self.catalog.has_chunk(chunk) && !self.damaged.contains(&chunk)
+    }
 }
 
 pub(super) fn index_files(meter: &mut Meter<'_>) -> Result<IndexFiles, Stop> {
-    Ok(sizes(meter.list(|store| store.list("index", MOST_INDEX_FILES))?).collect())
-}
-
-/// A file that is still being written has another name.
-fn sizes(files: Vec<Entry>) -> impl Iterator<Item = (Id, u64)> {
-    files
-        .into_iter()
+    let files = meter.list("index", MOST_INDEX_FILES)?.into_iter();
+    // A file that is still being written has another name.
+    Ok(files
         .filter_map(|file| Some((Id::parse(&file.name)?, file.size)))
+        .collect())
 }
 
 fn pack_name(pack: Id) -> String {
@@ -70,36 +78,23 @@ impl<'m, 's> Repository<'m, 's> {
         files: &IndexFiles,
         catalog: Catalog,
     ) -> Result<Self, Stop> {
-        let packs = match meter.list(|store| store.packs(MOST_PACKS)) {
-            Err(Stop::Failed(failure)) if failure.kind == FailureKind::Oversized => None,
-            packs => Some(
-                sizes(packs?)
-                    .map(|(pack, size)| (pack.short(), size))
-                    .collect(),
-            ),
-        };
-        let (damaged_files, damaged_blobs) = (BTreeSet::new(), BTreeSet::new());
+        let packs = meter.packs()?;
         let mut repository = Repository {
             meter,
             key,
             catalog,
-            damaged_files,
-            damaged_blobs,
-            has_damaged_index: false,
+            damaged_files: BTreeSet::new(),
+            damaged_blobs: BTreeSet::new(),
+            is_unusable: false,
         };
         for (file, size) in files {
-            repository.read_index(*file, *size, packs.as_ref())?;
+            repository.read_index(*file, *size, &packs)?;
         }
         repository.catalog.sort();
         Ok(repository)
     }
 
-    fn read_index(
-        &mut self,
-        file: Id,
-        size: u64,
-        packs: Option<&BTreeMap<u64, u64>>,
-    ) -> Result<(), Stop> {
+    fn read_index(&mut self, file: Id, size: u64, packs: &[(u64, u64)]) -> Result<(), Stop> {
         let name = format!("index/{file}");
         let failed =
             |kind, why: String| Stop::Failed(Failure::new(kind, "read", name.clone()).because(why));
@@ -111,14 +106,15 @@ impl<'m, 's> Repository<'m, 's> {
         }
         let mut stored = self.meter.get(&name, 0, size)?.unwrap_or_default();
         let Some(content) = self.key.decrypt_in_place(&mut stored) else {
-            self.has_damaged_index = true;
+            self.is_unusable = true;
             self.note(name);
             return Ok(());
         };
         let mut noted = None;
         let mut add = |pack: Id, entry: index::Entry| {
             let end = u64::from(entry.offset) + u64::from(entry.length);
-            if packs.is_none_or(|packs| packs.get(&pack.short()) >= Some(&end)) {
+            let place = packs.binary_search_by_key(&pack.short(), |(id, _)| *id);
+            if place.is_ok_and(|place| packs[place].1 >= end) {
                 self.catalog.add(pack, entry);
             } else if noted.replace(pack) != Some(pack) {
                 self.note(pack_name(pack));
@@ -141,19 +137,14 @@ impl<'m, 's> Repository<'m, 's> {
         }
     }
 
-    /// Whether a chunk is in a pack that exists, and is not known to be damaged.
-    pub(super) fn has_chunk(&self, chunk: Id) -> bool {
-        self.catalog.has_chunk(chunk) && !self.damaged_blobs.contains(&chunk)
-    }
-
     /// Hands over the entries of a folder. They count only if it is intact.
     pub(super) fn tree(
         &mut self,
         tree: Id,
-        mut each: impl FnMut(&Self, Node),
+        mut each: impl FnMut(Chunks<'_>, Node),
     ) -> Result<Loaded, Stop> {
-        self.load(Kind::Tree, tree, |repository, blob| {
-            blob.nodes(tree, &mut |node| each(repository, node))
+        self.load(Kind::Tree, tree, |chunks, blob| {
+            blob.nodes(tree, &mut |node| each(chunks, node))
         })
     }
 
@@ -167,31 +158,32 @@ impl<'m, 's> Repository<'m, 's> {
         &mut self,
         kind: Kind,
         id: Id,
-        mut read: impl FnMut(&Self, Blob<'_>) -> Result<(), Unreadable>,
+        mut read: impl FnMut(Chunks<'_>, Blob<'_>) -> Result<(), Unreadable>,
     ) -> Result<Loaded, Stop> {
-        if self.has_damaged_index || self.damaged_blobs.contains(&id) {
+        if self.is_unusable || self.damaged_blobs.contains(&id) {
             return Ok(Loaded::Damaged);
         }
         let places: Vec<_> = self.catalog.places(kind, id).collect();
         for (pack, place) in &places {
-            if u64::from(place.length) > STORED_LIMIT {
-                return Ok(Loaded::Skipped);
+            let start = u64::from(place.offset);
+            let bytes = start..start + u64::from(place.length);
+            let mut stream = Stream::new(self.meter, self.key, pack_name(*pack), bytes);
+            let chunks = Chunks {
+                catalog: &self.catalog,
+                damaged: &self.damaged_blobs,
+            };
+            let blob = Blob::streamed(&mut stream, place.is_compressed);
+            let outcome = blob.and_then(|blob| read(chunks, blob));
+            if !stream.is_authentic()? {
+                continue;
             }
-            let mut stored = self
-                .meter
-                .get(&pack_name(*pack), place.offset.into(), place.length.into())?
-                .unwrap_or_default();
-            let blob = self
-                .key
-                .decrypt_in_place(&mut stored)
-                .map(|bytes| Blob::new(bytes, place.is_compressed));
-            match blob.map(|blob| read(self, blob?)) {
-                Some(Ok(())) => return Ok(Loaded::Intact),
+            match outcome {
+                Ok(()) => return Ok(Loaded::Intact),
                 // Its authentication code is right, so it was written in this way.
-                Some(Err(Unreadable::Oversized(_) | Unreadable::Malformed(_))) => {
+                Err(Unreadable::Oversized(_) | Unreadable::Malformed(_)) => {
                     return Ok(Loaded::Skipped);
                 }
-                Some(Err(Unreadable::Damaged | Unreadable::OtherKey)) | None => {}
+                Err(Unreadable::Damaged | Unreadable::OtherKey) => {}
             }
         }
         for (pack, _) in places {

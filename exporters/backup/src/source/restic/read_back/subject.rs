@@ -26,8 +26,11 @@ pub(super) struct Folder<'a> {
     pub(super) wanted: &'a WantedFolder,
     /// Its paths as restic may have seen them. There are several if links lead to it.
     pub(super) spellings: Vec<String>,
-    /// Where this process finds it, if it is on this machine.
+    /// Where this process finds it, if it is on this machine and restic has read the same files.
     pub(super) original: Option<PathBuf>,
+    /// Whether only `covers` says that the snapshot has it. Then the spellings are of folders with
+    /// its name, which can only show that this is not true.
+    pub(super) is_namesake: bool,
 }
 
 /// The links of this machine. Each path is followed once between two read-backs, so that disks may
@@ -115,45 +118,66 @@ fn own_paths(stored: &Stored) -> impl Iterator<Item = &str> {
 fn folders<'a>(stored: &Stored, wanted: &'a Wanted, links: &mut Links) -> Vec<Folder<'a>> {
     let short = |host: &str| gjallarhorn_text::host::short(host).to_ascii_lowercase();
     let host = short(&stored.origin.host);
-    let is_here = host == short(&wanted.host) && !wanted.folders.is_empty();
-    let given: Vec<_> = own_paths(stored)
-        .filter(|_| is_here)
-        .map(|path| (path, links.end_of(path)))
-        .collect();
-    let may_be_in = |folder: &&WantedFolder| {
-        folder.created <= stored.started
-            && folder.host.as_ref().is_none_or(|own| short(own) == host)
-    };
-    let folder = |wanted: &'a WantedFolder| {
-        let end = if is_here {
-            links.end_of(&wanted.path)
+    let this_host = short(&wanted.host);
+    let mut folders = Vec::new();
+    for wanted in &wanted.folders {
+        let own_host = wanted.host.as_deref().map_or(host.clone(), short);
+        // A job in a container has another host name.
+        if wanted.created > stored.started || (own_host != host && !wanted.is_declared) {
+            continue;
+        }
+        let is_here = own_host == this_host;
+        let mut end_of = |path: &str| {
+            if is_here {
+                links.end_of(path)
+            } else {
+                path.to_owned()
+            }
+        };
+        let end = end_of(&wanted.path);
+        let mut spellings = Vec::new();
+        for given in own_paths(stored) {
+            let real = end_of(&paths::without_zfs_snapshot(given));
+            if let Ok(below) = Path::new(&end).strip_prefix(real) {
+                spellings.extend(Path::new(given).join(below).to_str().map(str::to_owned));
+            }
+        }
+        spellings.extend([end.clone(), wanted.path.clone()]);
+        let is_inside = |path: &String| root_of(path, &stored.origin.paths).is_some();
+        spellings.retain(is_inside);
+        // The files have changed since a snapshot of ZFS was made, and its time is not known.
+        let is_live = spellings.iter().any(|path| !path.contains("/.zfs/"));
+        spellings.extend(Some(wanted.key.clone()).filter(is_inside));
+        let is_namesake = spellings.is_empty() && wanted.is_declared;
+        if is_namesake {
+            spellings = namesakes(stored, &wanted.path);
+        }
+        let original = if is_here && is_live {
+            Some(links.place(&end))
         } else {
-            wanted.path.clone()
+            None
         };
-        let through = |(path, real): &(&str, String)| {
-            Some(
-                Path::new(path)
-                    .join(Path::new(&end).strip_prefix(real).ok()?)
-                    .to_str()?
-                    .to_owned(),
-            )
-        };
-        let mut spellings: Vec<_> = given
-            .iter()
-            .filter_map(through)
-            .chain([end.clone(), wanted.path.clone()])
-            .collect();
-        spellings.retain(|path| root_of(path, &stored.origin.paths).is_some());
-        (!spellings.is_empty()).then(|| Folder {
-            wanted,
-            spellings,
-            original: is_here.then(|| links.place(&end)),
-        })
+        if !spellings.is_empty() {
+            folders.push(Folder {
+                wanted,
+                spellings,
+                original,
+                is_namesake,
+            });
+        }
+    }
+    folders
+}
+
+/// Where a container may have mounted a folder: at a path of the snapshot, or directly below one.
+fn namesakes(stored: &Stored, path: &str) -> Vec<String> {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let place = |given: &str| {
+        if Path::new(given).ends_with(name) {
+            given.to_owned()
+        } else {
+            format!("{}/{name}", given.trim_end_matches('/'))
+        }
     };
-    wanted
-        .folders
-        .iter()
-        .filter(may_be_in)
-        .filter_map(folder)
-        .collect()
+    own_paths(stored).map(place).collect()
 }

@@ -1,23 +1,25 @@
 //! A walk through one folder of a snapshot, tree by tree, and what it shows.
+//!
+//! The folders below it are taken in the order of the hashes of their names. So a walk can stop,
+//! and go on at the same place in a later snapshot, and no name has to be kept.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt as _;
 use std::path::PathBuf;
 
+use serde::{Deserialize, Serialize};
+
 use super::locate::Found;
 use super::meter::Stop;
 use super::original::{Lacking, Original, fingerprint};
-use super::repository::{Loaded, Repository};
+use super::repository::{Chunks, Loaded, Repository};
 use crate::model::read_back::Presence;
 use crate::parse::restic::tree::{Kind, Node};
 use crate::parse::restic::{Id, index};
 
 /// A folder with a longer path is not entered. This limits the depth too.
 const LONGEST_PATH: usize = 2048;
-/// The upper folders come first, as excludes name those. With more than so many waiting, the walk
-/// goes down to save memory.
-const BREADTH: usize = 1000;
 /// Of a folder with more entries, the original is not compared.
 const MOST_ENTRIES: usize = 500_000;
 /// So many trees are read for a sample of a whole snapshot.
@@ -40,173 +42,200 @@ pub(super) enum Goal<'a> {
     },
 }
 
-/// The memory that a step may take.
+/// The memory that each walk may take.
 #[derive(Clone, Copy)]
 pub(super) struct Room {
-    /// Bytes for the folders that wait, in all walks together.
+    /// Folders that wait. Those that do not fit are found again from the top.
     pub(super) waiting: usize,
-    /// Chunks for the sample, in each walk.
+    /// Chunks for the sample.
     pub(super) candidates: usize,
+}
+
+/// What a walk has seen so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "kebab-case")]
+pub(super) struct Tally {
+    /// The way to the last folder that was counted.
+    last: Option<Vec<u64>>,
+    has_skipped: bool,
+    /// Whether a chunk was read, and was intact.
+    pub(super) has_sample: bool,
+    trees: u64,
+    entries: u64,
+    pub(super) bytes: u64,
+    largest: u64,
+    lacking: Lacking,
+}
+
+/// A folder that was not read yet.
+#[derive(Clone)]
+struct Waiting {
+    tree: Id,
+    path: PathBuf,
+    /// The number of folders between it and the top, and its rank among its neighbours. `None` for
+    /// the top.
+    place: Option<(usize, u64)>,
 }
 
 pub(super) struct Walk<'a> {
     goal: Goal<'a>,
-    waiting: VecDeque<(Id, PathBuf)>,
+    top: Option<Waiting>,
+    /// The next one is the last.
+    waiting: Vec<Waiting>,
+    /// Whether folders behind these had no room.
+    is_cut: bool,
+    /// The ranks of the folders down to the one that is read.
+    way: Vec<u64>,
     /// The result, if nothing else can change it.
     settled: Option<Presence>,
-    has_skipped: bool,
-    trees: u64,
-    entries: u64,
-    bytes: u64,
-    largest: u64,
-    lacking: Lacking,
+    pub(super) tally: Tally,
     /// Chunks for the sample, by their rank.
     pub(super) candidates: BTreeMap<u64, Id>,
 }
 
 impl<'a> Walk<'a> {
-    /// `folder` is where the original is, if that is on this machine.
-    pub(super) fn new(found: Found, folder: PathBuf, goal: Goal<'a>) -> Walk<'a> {
-        let is_here = matches!(
+    /// `path` is where the original is, if that is on this machine.
+    pub(super) fn new(found: Found, path: PathBuf, goal: Goal<'a>) -> Walk<'a> {
+        let mut walk = Walk {
             goal,
-            Goal::Everything {
-                original: Some(_),
-                ..
+            top: None,
+            waiting: Vec::new(),
+            is_cut: false,
+            way: Vec::new(),
+            settled: None,
+            tally: Tally::default(),
+            candidates: BTreeMap::new(),
+        };
+        match (found, goal) {
+            (Found::Folder(tree), _) => {
+                let place = None;
+                walk.top = Some(Waiting { tree, path, place });
             }
-        );
-        let (waiting, settled) = match found {
-            Found::Folder(tree) => (VecDeque::from([(tree, folder)]), None),
             // The links of this machine were followed before. One of another host may lead to a
             // folder in the snapshot.
-            Found::Link if matches!(goal, Goal::Everything { .. }) && !is_here => {
-                (VecDeque::new(), Some(Presence::Part))
+            (Found::Link, Goal::Everything { original: None, .. }) => {
+                walk.settled = Some(Presence::Part);
             }
-            Found::Link => (VecDeque::new(), Some(Presence::Missing)),
-            Found::Other(presence) => (VecDeque::new(), Some(presence)),
-        };
-        let (lacking, candidates) = (Lacking::default(), BTreeMap::new());
-        Walk {
-            goal,
-            waiting,
-            settled,
-            has_skipped: false,
-            trees: 0,
-            entries: 0,
-            bytes: 0,
-            largest: 0,
-            lacking,
-            candidates,
+            (Found::Link, _) => walk.settled = Some(Presence::Missing),
+            (Found::Other(presence), _) => walk.settled = Some(presence),
         }
+        walk.waiting.extend(walk.top.clone());
+        walk
     }
 
     pub(super) fn is_done(&self) -> bool {
         let has_arrived = match self.goal {
-            Goal::AnyData => self.bytes > 0,
-            Goal::Sample => self.trees >= SAMPLED_TREES && !self.candidates.is_empty(),
+            Goal::AnyData => self.tally.bytes > 0,
+            Goal::Sample => self.tally.trees >= SAMPLED_TREES && !self.candidates.is_empty(),
             Goal::Everything { .. } => false,
         };
         has_arrived || self.settled.is_some() || self.waiting.is_empty()
-    }
-
-    fn original(&self) -> Option<Original<'a>> {
-        if let Goal::Everything { original, .. } = self.goal {
-            original
-        } else {
-            None
-        }
     }
 
     /// Reads the next tree.
     pub(super) fn step(
         &mut self,
         repository: &mut Repository<'_, '_>,
-        room: &mut Room,
+        room: Room,
     ) -> Result<(), Stop> {
-        let is_broad = matches!(self.goal, Goal::Everything { .. })
-            && self.bytes > 0
-            && self.waiting.len() < BREADTH;
-        let next = if is_broad {
-            self.waiting.pop_front()
-        } else {
-            self.waiting.pop_back()
-        };
-        let Some((tree, folder)) = next else {
+        let Some(Waiting { tree, path, place }) = self.waiting.pop() else {
             return Ok(());
         };
-        let memory = |folder: &PathBuf| folder.capacity() + 2 * size_of::<(Id, PathBuf)>();
-        room.waiting += memory(&folder);
-        let (original, bytes_before) = (self.original(), self.bytes);
-        let (mut stored, mut below, mut has_only_markers) = (Vec::new(), Vec::new(), true);
-        let loaded = repository.tree(tree, |repository, node| {
-            stored.extend(
-                (original.is_some() && stored.len() < MOST_ENTRIES)
-                    .then(|| fingerprint(&node.name, node.kind)),
-            );
-            has_only_markers &= is_marker(&node);
-            self.count(repository, &node, room.candidates);
-            let Some(subtree) = node.subtree else { return };
-            let path = folder.join(OsStr::from_bytes(&node.name));
-            match room.waiting.checked_sub(memory(&path)) {
-                _ if original.is_some_and(|original| original.boundaries.contains(&path)) => {}
-                Some(left) if path.as_os_str().len() <= LONGEST_PATH => {
-                    room.waiting = left;
-                    below.push((subtree, path));
+        self.way.truncate(place.map_or(0, |(above, _)| above));
+        self.way.extend(place.map(|(_, rank)| rank));
+        // A folder that was counted is read again only to find the rest of those below it.
+        let last = self.tally.last.as_deref();
+        let behind = last.and_then(|last| last.strip_prefix(self.way.as_slice()));
+        let is_new = behind.is_none();
+        let lowest_rank = behind.and_then(<[u64]>::first).copied().unwrap_or(0);
+        let original = match self.goal {
+            Goal::Everything { original, .. } => original,
+            _ => None,
+        };
+        let bytes_before = self.tally.bytes;
+        let mut stored = Vec::new();
+        let mut below = BTreeMap::new();
+        let mut has_only_markers = true;
+        let loaded = repository.tree(tree, |chunks, node| {
+            if is_new {
+                if original.is_some() && stored.len() < MOST_ENTRIES {
+                    stored.push(fingerprint(&node.name, node.kind));
                 }
-                _ => self.has_skipped = true,
+                has_only_markers &= is_marker(&node);
+                self.count(chunks, &node, room.candidates);
+            }
+            let Some(tree) = node.subtree else { return };
+            let rank = match self.goal {
+                Goal::Sample => chunks.catalog.rank(tree),
+                _ => Id::of(&node.name).short(),
+            };
+            let path = path.join(OsStr::from_bytes(&node.name));
+            if path.as_os_str().len() > LONGEST_PATH {
+                self.tally.has_skipped = true;
+            } else if rank >= lowest_rank
+                && !original.is_some_and(|original| original.boundaries.contains(&path))
+            {
+                let place = Some((self.way.len(), rank));
+                below.insert(rank, Waiting { tree, path, place });
+            }
+            // One more than there is room for shows that some were dropped.
+            if below.len() > room.waiting + 1 {
+                below.pop_last();
             }
         })?;
         match (loaded, original) {
-            (Loaded::Damaged, _) => self.settled = Some(Presence::Damaged),
-            (Loaded::Skipped, _) => self.has_skipped = true,
+            (Loaded::Damaged, _) => self.fail(),
+            (Loaded::Skipped, _) => self.tally.has_skipped = true,
+            (Loaded::Intact, _) if !is_new => {}
             (Loaded::Intact, Some(original)) if stored.len() < MOST_ENTRIES => {
                 stored.sort_unstable();
-                original.compare(&folder, &stored, &mut self.lacking);
+                original.compare(&path, &stored, &mut self.tally.lacking);
             }
-            (Loaded::Intact, _) => self.lacking.is_uncertain = true,
+            (Loaded::Intact, _) => self.tally.lacking.is_uncertain = true,
         }
         if has_only_markers {
-            self.bytes = bytes_before;
+            self.tally.bytes = bytes_before;
         }
-        if matches!(self.goal, Goal::Sample) {
-            below.sort_unstable_by_key(|(tree, _)| repository.catalog.rank(*tree));
+        if is_new {
+            self.tally.trees += 1;
+            self.tally.last = Some(self.way.clone());
         }
-        self.waiting.extend(below);
-        self.trees += 1;
-        if self.is_done() && !self.waiting.is_empty() {
-            self.has_skipped = true;
-            room.waiting += std::mem::take(&mut self.waiting)
-                .iter()
-                .map(|(_, folder)| memory(folder))
-                .sum::<usize>();
-        }
+        self.wait_for(below.into_values(), room);
         Ok(())
     }
 
-    fn count(&mut self, repository: &Repository<'_, '_>, node: &Node, most_candidates: usize) {
-        self.entries += 1;
-        let Some(chunks) = node.content.as_ref().filter(|chunks| !chunks.is_empty()) else {
+    /// Adds folders that come before all that wait.
+    fn wait_for(&mut self, folders: impl DoubleEndedIterator<Item = Waiting>, room: Room) {
+        self.waiting.extend(folders.rev());
+        if self.waiting.len() > room.waiting {
+            self.waiting.drain(..self.waiting.len() - room.waiting);
+            self.is_cut = true;
+        }
+        if self.waiting.is_empty() && self.is_cut {
+            self.waiting.extend(self.top.clone());
+            self.is_cut = false;
+        }
+    }
+
+    fn count(&mut self, chunks: Chunks<'_>, node: &Node, most_candidates: usize) {
+        self.tally.entries += 1;
+        let content = node.content.as_deref().unwrap_or_default();
+        if content.is_empty() {
             return;
-        };
-        (self.bytes, self.largest) = (
-            self.bytes.saturating_add(node.size.max(1)),
-            self.largest.max(node.size),
-        );
-        for chunk in chunks {
-            let rank = repository.catalog.rank(*chunk);
+        }
+        self.tally.bytes = self.tally.bytes.saturating_add(node.size.max(1));
+        self.tally.largest = self.tally.largest.max(node.size);
+        for chunk in content {
+            let rank = chunks.catalog.rank(*chunk);
             let is_wanted = self.candidates.len() < most_candidates
                 || self
                     .candidates
                     .last_key_value()
                     .is_some_and(|(last, _)| rank < *last);
-            if !repository.has_chunk(*chunk) {
-                self.settled = Some(Presence::Damaged);
-            } else if is_wanted
-                && repository
-                    .catalog
-                    .places(index::Kind::Data, *chunk)
-                    .next()
-                    .is_some()
-            {
+            let has_place = || chunks.catalog.places(index::Kind::Data, *chunk).count() > 0;
+            if !chunks.has(*chunk) {
+                self.fail();
+            } else if is_wanted && has_place() {
                 self.candidates.insert(rank, *chunk);
                 if self.candidates.len() > most_candidates {
                     self.candidates.pop_last();
@@ -215,56 +244,55 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// A chunk of its sample is not what was written.
+    /// Something that it needs is not what was written.
     pub(super) fn fail(&mut self) {
         self.settled = Some(Presence::Damaged);
     }
 
-    /// What the snapshot has of the folder. `has_damage`: something in the repository is damaged.
-    pub(super) fn presence(&self, has_damage: bool) -> Presence {
-        let is_complete = self.waiting.is_empty() && !self.has_skipped;
+    /// What the snapshot has of the folder.
+    pub(super) fn presence(&self) -> Presence {
+        let is_complete = self.waiting.is_empty() && !self.tally.has_skipped;
         match (self.settled, self.goal) {
             (Some(presence), _) => presence,
-            _ if self.bytes == 0 && !is_complete => Presence::Unread,
-            // The damage may be in the rest.
-            (_, Goal::Everything { .. }) if has_damage && !is_complete => Presence::Unread,
-            (_, Goal::Everything { .. }) if self.lacking.bytes > 0 && !is_complete => {
-                Presence::Part
-            }
             (_, Goal::Everything { size, .. }) if is_complete => self.compared(size),
-            _ if self.bytes == 0 => Presence::Missing,
-            _ => Presence::Stored,
+            // The rest cannot bring back what is known to be left out.
+            (_, Goal::Everything { .. }) if self.tally.lacking.bytes > 0 => Presence::Part,
+            (_, Goal::Everything { .. }) => Presence::Unread,
+            _ if self.tally.bytes > 0 => Presence::Stored,
+            _ if is_complete => Presence::Missing,
+            _ => Presence::Unread,
         }
     }
 
     /// The same after a walk through everything.
     fn compared(&self, size: Option<u64>) -> Presence {
-        let Lacking {
-            bytes: left_out,
-            largest_changed,
-            has_files,
-            is_uncertain,
+        let Tally {
+            bytes,
+            entries,
+            largest,
+            lacking,
             ..
-        } = self.lacking;
+        } = self.tally;
         // The last record of a file may double its size in a dataset.
-        let explained = self
-            .bytes
+        let explained = bytes
             .saturating_mul(2)
-            .saturating_add(self.entries * ENTRY_OVERHEAD + DATASET_OVERHEAD);
+            .saturating_add(entries * ENTRY_OVERHEAD + DATASET_OVERHEAD);
         let is_too_small = size.is_some_and(|size| size > explained);
         // A sandbox may show this process the same empty mount point that restic has stored.
-        let is_mount_point = self.bytes == 0
-            && !has_files
-            && (is_too_small || (size.is_some() && self.entries == 0));
-        if left_out > self.bytes.saturating_mul(10) || is_mount_point {
+        let is_mount_point =
+            bytes == 0 && !lacking.has_files && (is_too_small || (size.is_some() && entries == 0));
+        if lacking.bytes > bytes.saturating_mul(10) || is_mount_point {
             Presence::Missing
-        } else if left_out > 0 || largest_changed > self.largest || (self.bytes == 0 && has_files) {
+        } else if lacking.bytes > 0
+            || lacking.largest_changed > largest
+            || (bytes == 0 && lacking.has_files)
+        {
             // A busy database changes after each backup. If it was left out, it is larger than any
             // file that was not.
             Presence::Part
-        } else if !is_uncertain {
+        } else if !lacking.is_uncertain {
             Presence::Whole
-        } else if self.bytes == 0 || is_too_small {
+        } else if bytes == 0 || is_too_small {
             Presence::Part
         } else {
             Presence::Stored

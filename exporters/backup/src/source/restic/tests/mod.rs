@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 use gjallarhorn_service::config::parse;
+use gjallarhorn_service::lock;
 use jiff::SignedDuration;
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use serde_json::{Value, json};
@@ -17,6 +19,7 @@ use crate::source::Method;
 mod jobs;
 mod packs;
 mod reading_back;
+mod reading_on;
 mod replacing;
 
 /// A repository in memory, with the requests that S3 needs. Clones share it.
@@ -94,15 +97,12 @@ impl Store for Memory {
             .collect())
     }
 
-    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
-        Ok(self
-            .list("data", limit)?
-            .into_iter()
-            .map(|pack| Entry {
-                name: pack.name[3..].to_owned(),
-                ..pack
-            })
-            .collect())
+    fn each_pack(&mut self, each: &mut dyn FnMut(Entry)) -> Result<(), Failure> {
+        for mut pack in self.list("data", usize::MAX)? {
+            pack.name.drain(..3);
+            each(pack);
+        }
+        Ok(())
     }
 }
 
@@ -110,7 +110,7 @@ impl Memory {
     /// An empty repository with one key file.
     fn new(key: &Key, password: &str) -> Memory {
         let memory = Memory::default();
-        memory.put("config", Vec::new());
+        memory.put("config", encrypt(key, b"{}"));
         memory.put("keys/1", key_file(key, password));
         memory
     }
@@ -325,7 +325,7 @@ fn a_wrong_password_is_tried_once() {
     );
     memory.requests();
     assert_eq!(text(source.read(at(NOW))), denied);
-    assert_eq!(memory.requests(), [LIST, "LIST keys"]);
+    assert_eq!(memory.requests(), [LIST, "LIST keys", "GET keys/1"]);
     // `restic key add`
     memory.put("keys/2", key_file(&KEY, "right"));
     assert_eq!(names(&source.read(at(NOW)).unwrap()), ["odin:/home"]);

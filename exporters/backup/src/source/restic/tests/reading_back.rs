@@ -6,36 +6,39 @@ use super::*;
 use crate::model::read_back::Presence::{self, Damaged, Missing, Part, Stored, Unread, Whole};
 use crate::model::read_back::{Progress, WantedFolder};
 
-const BOTH: [&str; 2] = ["srv/a/cat", "srv/b/dog"];
+pub(super) const BOTH: [&str; 2] = ["srv/a/cat", "srv/b/dog"];
 
 /// The claims `/srv/a` and `/srv/b`, and a repository.
-struct House {
-    memory: Memory,
-    folder: TempDir,
+pub(super) struct House {
+    pub(super) memory: Memory,
+    pub(super) folder: TempDir,
     source: Restic,
     /// That of each, as a dataset.
     size: Option<u64>,
+    /// Whether `covers` names them.
+    pub(super) is_declared: bool,
 }
 
-fn hour(hour: i64) -> Timestamp {
+pub(super) fn hour(hour: i64) -> Timestamp {
     // Later than the times of the files that a test writes.
     at("2200-01-01T00:00:00Z") + SignedDuration::from_hours(hour)
 }
 
 impl House {
-    fn new(files: &[&str]) -> House {
+    pub(super) fn new(files: &[&str]) -> House {
         let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
         let house = House {
             source: source(&memory, &folder, ""),
             memory,
             folder,
             size: None,
+            is_declared: false,
         };
         house.backup(hour(0), house.memory.tree(files));
         house
     }
 
-    fn backup(&self, time: Timestamp, tree: Id) {
+    pub(super) fn backup(&self, time: Timestamp, tree: Id) {
         self.memory.store(
             &KEY,
             "snapshots",
@@ -43,11 +46,11 @@ impl House {
         );
     }
 
-    fn restart(&mut self, keys: &str) {
+    pub(super) fn restart(&mut self, keys: &str) {
         self.source = source(&self.memory, &self.folder, keys);
     }
 
-    fn write(&self, file: &str, bytes: usize) -> Timestamp {
+    pub(super) fn write(&self, file: &str, bytes: usize) -> Timestamp {
         let path = self.folder.path().join(file);
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(&path, vec![1; bytes]).unwrap();
@@ -59,9 +62,11 @@ impl House {
             .unwrap()
     }
 
-    fn read(&mut self, hours: i64) -> ReadBack {
+    pub(super) fn read(&mut self, hours: i64) -> ReadBack {
         let folder = |path: &str| WantedFolder {
             path: path.to_owned(),
+            key: path.to_owned(),
+            is_declared: self.is_declared,
             size: self.size,
             ..WantedFolder::default()
         };
@@ -81,7 +86,7 @@ impl House {
     }
 
     /// The packs that the last reading asked for.
-    fn packs(&self) -> BTreeSet<String> {
+    pub(super) fn packs(&self) -> BTreeSet<String> {
         self.memory
             .requests()
             .into_iter()
@@ -89,18 +94,18 @@ impl House {
             .collect()
     }
 
-    fn change(&self, prefix: &str, change: fn(&mut Vec<u8>)) {
+    pub(super) fn change(&self, prefix: &str, change: fn(&mut Vec<u8>)) {
         let files = &mut lock(&self.memory.0).files;
         files
             .iter_mut()
             .filter(|(name, _)| name.starts_with(prefix))
             .for_each(|(_, file)| change(&mut file.0));
-        files.retain(|name, file| !file.0.is_empty() || name == "config");
+        files.retain(|_, file| !file.0.is_empty());
     }
 }
 
-fn found(read: &ReadBack) -> [Presence; 2] {
-    ["/srv/a", "/srv/b"].map(|path| read.contents[0].1[path])
+pub(super) fn found(read: &ReadBack) -> [Presence; 2] {
+    ["/srv/a", "/srv/b"].map(|path| read.contents[0].1[path].presence)
 }
 
 #[test]
@@ -198,7 +203,7 @@ fn the_limit_of_a_day_outlasts_a_restart_and_the_last_proof_stands_in() {
         house.restart("read-back-per-day: 20000");
         let read = house.read(hours);
         assert!(
-            read.bytes_today <= 20_000 && found(&read) == [Stored; 2],
+            read.bytes_today <= Some(20_000) && found(&read) == [Stored; 2],
             "{read:?}"
         );
         assert_eq!(house.packs().is_empty(), read.progress == Progress::Limit);

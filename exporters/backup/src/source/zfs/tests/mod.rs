@@ -5,6 +5,7 @@ mod gaps;
 mod pace;
 mod removable;
 mod replication;
+mod scrubs;
 mod series;
 
 use gjallarhorn_service::FailureKind;
@@ -26,7 +27,11 @@ impl Stage {
         let config: Config = parse("zfs", config).unwrap();
         Stage {
             kernel: kernel.clone(),
-            reader: Box::new(Reader::new(config, Ok(kernel.datasets()))),
+            reader: Box::new(Reader::new(
+                config,
+                Ok(kernel.datasets()),
+                crate::memory::read_back_file(kernel.root(), "t"),
+            )),
         }
     }
 

@@ -1,0 +1,53 @@
+//! How many claims and datasets were read back lately, for the wall and the weekly report.
+
+use std::collections::BTreeMap;
+
+use crate::api::prometheus::Series;
+use crate::names::without_port;
+
+/// A monthly scrub fits into 35 days.
+pub(crate) const QUERY: &str = "backup_data_read_back_timestamp_seconds > bool time() - 35 * 86400";
+
+/// The data that an exporter knows.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Share {
+    read: usize,
+    /// The names of the others, sorted.
+    unread: Vec<String>,
+}
+
+impl Share {
+    /// By host, from the response to [`QUERY`].
+    pub(crate) fn of(response: &[Series]) -> BTreeMap<String, Share> {
+        let mut shares: BTreeMap<String, Share> = BTreeMap::new();
+        for Series { metric, value } in response {
+            let Some((instance, name)) = metric.get("instance").zip(metric.get("data")) else {
+                continue;
+            };
+            let share = shares.entry(without_port(instance).to_owned()).or_default();
+            if value.1 == "1" {
+                share.read += 1;
+            } else {
+                share.unread.push(name.clone());
+            }
+        }
+        shares.values_mut().for_each(|share| share.unread.sort());
+        shares
+    }
+
+    /// `9 of 12 read back in 35 days`.
+    pub(crate) fn count(&self) -> String {
+        let all = self.read + self.unread.len();
+        format!("{} of {all} read back in 35 days", self.read)
+    }
+
+    /// `not home/photos, tank/vms and 1 more`, with at most so many names.
+    pub(crate) fn others(&self, most: usize) -> Option<String> {
+        let (named, rest) = self.unread.split_at(most.min(self.unread.len()));
+        match (named.join(", "), rest.len()) {
+            _ if named.is_empty() => None,
+            (names, 0) => Some(format!("not {names}")),
+            (names, more) => Some(format!("not {names} and {more} more")),
+        }
+    }
+}

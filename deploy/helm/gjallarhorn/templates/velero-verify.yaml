@@ -1,0 +1,89 @@
+{{- with .Values.backup.veleroVerify }}
+{{- if .secrets }}
+{{- /* `helm upgrade --reuse-values` brings no new defaults. */}}
+{{- $values := merge (deepCopy .) (dict "namespace" "velero" "schedule" "0 12 * * *" "percent" 5 "image" "kopia/kopia:0.23.1"
+      "kubectlImage" "alpine/kubectl:1.33.4") }}
+{{- $scope := dict "root" $ "component" "velero-verify" "values" $values }}
+{{- $name := include "gjallarhorn.name" $scope | trunc 52 | trimSuffix "-" }}
+{{- $secrets := append .secrets "velero-repo-credentials" | uniq }}
+{{- $metadata := dict "name" $name "namespace" $values.namespace "labels" (include "gjallarhorn.labels" $scope | fromYaml) }}
+# It runs in Velero's namespace, because the Secrets are there.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {{- toYaml $metadata | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {{- toYaml $metadata | nindent 2 }}
+rules:
+  - {apiGroups: [velero.io], resources: [backupstoragelocations, podvolumebackups, datauploads], verbs: [get, list]}
+  - {apiGroups: [velero.io], resources: [backuprepositories], verbs: [get, list, patch]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {{- toYaml $metadata | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}}
+subjects:
+  - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ $values.namespace }}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- toYaml $metadata | nindent 2 }}
+data:
+  velero-verify.sh: |
+    {{- $.Files.Get "files/velero-verify.sh" | trim | nindent 4 }}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {{- toYaml (merge (dict "labels" (dict "gjallarhorn/verifies" "Repositories")) $metadata) | nindent 2 }}
+spec:
+  schedule: {{ quote $values.schedule }}
+  timeZone: Etc/UTC
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      # A node may restart during the first try.
+      backoffLimit: 1
+      activeDeadlineSeconds: 72000
+      template:
+        metadata:
+          labels: {{- include "gjallarhorn.podLabels" $scope | nindent 12 }}
+        spec:
+          {{- include "gjallarhorn.pod" $scope | nindent 10 }}
+          restartPolicy: Never
+          serviceAccountName: {{ $name }}
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 65534
+            runAsGroup: 65534
+            fsGroup: 65534
+            seccompProfile: {type: RuntimeDefault}
+          initContainers:
+            # The image of kopia lacks it.
+            - name: kubectl
+              image: {{ $values.kubectlImage }}
+              command: [sh, -ec, 'cp "$(command -v kubectl)" /work/']
+              securityContext: &closed {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+              volumeMounts: [{name: work, mountPath: /work}]
+          containers:
+            - name: verify
+              image: {{ $values.image }}
+              command: [sh, /script/velero-verify.sh, {{ quote $values.percent }}, {{ quote (first .secrets) }}]
+              env:
+                - {name: HOME, value: /work}
+                - {name: TMPDIR, value: /work}
+                - {name: PATH, value: "/work:/usr/local/bin:/usr/bin:/bin"}
+              securityContext: *closed
+              {{- with $values.resources }}
+              resources: {{- toYaml . | nindent 16 }}
+              {{- end }}
+              volumeMounts:
+                - {name: work, mountPath: /work}
+                - {name: script, mountPath: /script}
+                {{- include "gjallarhorn.secretMounts" $secrets | nindent 16 }}
+          volumes:
+            - {name: work, emptyDir: {}}
+            - {name: script, configMap: {name: {{ $name }}}}
+            {{- include "gjallarhorn.secretVolumes" $secrets | nindent 12 }}
+{{- end }}
+{{- end }}

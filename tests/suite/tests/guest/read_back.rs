@@ -1,0 +1,127 @@
+//! A scrub reads a replica back, and the restic job of `deploy/cluster` copies the claims on a pool.
+
+use gjallarhorn_rig::place::{cache, checkout};
+use gjallarhorn_rig::process::Program;
+
+use super::*;
+
+const REPLICA: &str = "backup:
+  targets:
+    usb: {zfs: {dataset: usb/data, replica-of: tank/data, recursive: true}, every: 24h}
+";
+const READ_BACK: &str = "backup_data_read_back_timestamp_seconds";
+
+fn start(config: &str) -> Result<Guest> {
+    let guest = Guest::start(&[])?;
+    guest.put(&program("gjallarhorn-exporter")?, EXPORTER)?;
+    guest.shell(&format!(
+        "cat >{CONFIG} <<'END'\n{config}END\n/rig/backups pools"
+    ))?;
+    Ok(guest)
+}
+
+fn once(guest: &Guest) -> Result<Page> {
+    let text = guest.shell(&format!(
+        "{EXPORTER} once --role backup --config {CONFIG} --state-dir /var/lib/other"
+    ))?;
+    Ok(Page { text })
+}
+
+/// Whether some data is covered, and whether it was read back.
+fn seen(page: &Page, data: &str) -> Result<(bool, bool)> {
+    let data = format!("data=\"{data}\"");
+    let covered = page.value("backup_data_state", &[&data, "state=\"covered\""]);
+    Ok((covered.is_some(), page.need(READ_BACK, &[&data])? > 0.0))
+}
+
+#[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
+fn a_replica_is_read_back_by_a_scrub_that_began_after_it_arrived() -> Result<()> {
+    let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
+    let guest = start(REPLICA)?;
+    let photos = || seen(&once(&guest)?, "tank/data/photos");
+    guest.shell(
+        "yes 'a photo of a cat' | head -c 1000000 >/tank/data/photos/cat
+         zpool scrub -w usb && sleep 2 && /rig/backups at 0 && /rig/backups send",
+    )?;
+    assert_eq!(photos()?, (true, false));
+    guest.shell("zpool scrub -w usb")?;
+    assert_eq!(photos()?, (true, true));
+
+    guest.shell(
+        "zfs create tank/data/new && echo new >/tank/data/new/file && /rig/backups at 1 && /rig/backups send",
+    )?;
+    let page = once(&guest)?;
+    assert_eq!(seen(&page, "tank/data/photos")?, (true, true));
+    assert_eq!(seen(&page, "tank/data/new")?, (true, false));
+    // The proof stays while the disk is away.
+    guest.shell("zpool export usb || zpool export usb")?;
+    assert_eq!(photos()?, (true, true));
+
+    guest.shell(
+        r#"disk=$(zpool import -d /dev/disk/by-id | awk '$2 == "ONLINE" && $1 != "usb" && $1 != "state:" { print $1 }')
+           disk=/dev/disk/by-id/${disk%-part1}-part1
+           at=$(grep -abom 1 'a photo of a cat' "$disk" | sed -n '1s/:.*//p')
+           printf x | dd of="$disk" bs=1 seek="$at" conv=notrunc,fsync status=none
+           zpool import -d /dev/disk/by-id -N usb && zpool scrub -w usb"#,
+    )?;
+    let status = guest.shell("zpool status -v usb")?;
+    assert!(status.contains("usb/data/photos@"), "{status}");
+    assert_eq!(photos()?, (false, false));
+    guest.no_kernel_fault()
+}
+
+#[test]
+#[ignore = "needs root, restic and a virtual machine with OpenZFS"]
+fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> {
+    let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
+    let part = checkout().join("deploy/cluster/parts/offsite");
+    Program::new("restic", checkout().join("tests/rig/restic/restic.sh"))
+        .args(["trixie", "version"])
+        .run(TIMEOUT)?;
+    let guest = start(
+        "backup:
+  coverage: {host: odin}
+  targets: {restic: {restic: {repository: /usb/restic, password-file: /etc/password}}}
+",
+    )?;
+    guest.put(
+        &cache().join("restic-trixie/restic"),
+        "/usr/local/bin/restic",
+    )?;
+    guest.shell("mkdir /script /host")?;
+    guest.put(&part.join("restic.sh"), "/script/restic.sh")?;
+    let job = gjallarhorn_service::bounded::read_text(&part.join("restic.yaml"), 1 << 16)?;
+    let command = job
+        .lines()
+        .find_map(|line| line.trim().strip_prefix("command: ["));
+    let command = command.context("its command")?.replace([',', ']'], "");
+    // OpenEBS mounts a claim only while a pod uses it. The job sees no /tank but its volume.
+    let pod = format!(
+        "export RESTIC_REPOSITORY=/usb/restic RESTIC_PASSWORD_FILE=/etc/password NODE=odin
+         unshare --mount sh -ec 'mount --rbind / /host; mount -t tmpfs container /tank
+           mkdir /tank/photos; mount --bind /host/tank/photos /tank/photos; {command}'"
+    );
+    guest.shell(
+        "install -m 600 /dev/null /etc/password && echo right >/etc/password
+         zfs create tank/photos && echo cat >/tank/photos/cat && zfs create tank/kubernetes
+         for claim in used unused scratch; do
+           zfs create -o mountpoint=legacy tank/kubernetes/pvc-$claim && mkdir /run/$claim
+           mount -t zfs tank/kubernetes/pvc-$claim /run/$claim && echo $claim >/run/$claim/file
+         done
+         umount /run/unused && zfs set gjallarhorn:backup=none tank/kubernetes/pvc-scratch
+         zfs snapshot -r tank/kubernetes@restic-offsite",
+    )?;
+    guest.wait(&guest.spawn(&["sh", "-ec", &pod])?, 10 * TIMEOUT)?;
+    assert!(!guest.shell("zfs list -t all")?.contains("@restic"));
+    let restored = guest.shell(
+        "restic -q -r /usb/restic -p /etc/password restore latest --target /run/restored
+         cd /run/restored && grep -r . tank | sort",
+    )?;
+    assert_eq!(
+        restored.trim(),
+        "tank/kubernetes/pvc-unused/file:unused\ntank/kubernetes/pvc-used/file:used\ntank/photos/cat:cat"
+    );
+    assert_eq!(seen(&once(&guest)?, "tank/photos")?, (true, true));
+    guest.no_kernel_fault()
+}
