@@ -59,7 +59,7 @@ needs() {
     aarch64-*) echo 'aarch64-linux-gnu-strip binutils-aarch64-linux-gnu' ;;
     push) echo 'skopeo skopeo' ;;
     apt-source) printf '%s\n' 'apt-ftparchive apt-utils' 'gpg gpg' 'gpg-agent gpg-agent' ;;
-    bench) echo '/usr/share/doc/python3-yaml python3-yaml /usr/share/doc/python3-cryptography python3-cryptography zstd zstd' ;;
+    bench) printf '%s\n' '/usr/share/doc/python3-yaml python3-yaml' '/usr/share/doc/python3-cryptography python3-cryptography' 'zstd zstd' ;;
     fuzz) echo 'g++ g++' ;;
     package)
       printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg'

@@ -195,7 +195,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:last_seen
@@ -213,43 +213,43 @@ groups:
     labels:
       alert_group: gjallarhorn-backup
   - alert: BackupOverdue
-    expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupOverdue"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
       action: |-
-        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item) -}}
         See what is known: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
       condition: backup_deadline_timestamp_seconds < time()
       description: |-
-        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+        {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item) -}}
+        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind =.Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}overdue backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}overdue backup alert cleared'
       runbook_url: /runbooks/BackupOverdue
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
+        {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
   - alert: BackupNeverSucceeded
-    expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
-        {{if eq $kind "zfs"}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.{{end}}
+        {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
+        Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.{{end}}
       condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
       description: This backup is in the exporter's configuration, and not one good copy of it was found.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}missing backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}missing backup alert cleared'
       runbook_url: /runbooks/BackupNeverSucceeded
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}{{$labels.target}}: {{if eq $kind "zfs"}}no snapshot{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
+        {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}no snapshot{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
   - alert: BackupEmpty
     expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
     labels:
@@ -263,13 +263,13 @@ groups:
       condition: backup_last_files == 0 or backup_last_size_bytes == 0
       description: The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the last good one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}empty backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
       summary: |-
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
-        {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+        {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value|humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
   - alert: BackupIncomplete
-    expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupIncomplete"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -278,14 +278,14 @@ groups:
       action: Read the log of the backup job for the first error, and start it again.
       condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
-        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
+        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result =.Labels.result}}{{end -}}
         {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}incomplete backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+        {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result =.Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
   - alert: BackupShrunk
     expr: gjallarhorn:alert:value{alertname="BackupShrunk"}
     labels:
@@ -297,9 +297,9 @@ groups:
       condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50
       description: '{{if lt $value 1.0}}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its deadline.{{else}}Much of what was in the backups before is missing in the newest one.{{end}}'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}shrunken backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}shrunken backup alert cleared'
       runbook_url: /runbooks/BackupShrunk
-      summary: '{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} has {{if lt $value 1.0}}under 1{{else}}only {{$value}}{{end}} % of what is usual. Is something not mounted?'
+      summary: '{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} has {{if lt $value 1.0}}under 1{{else}}only {{$value}}{{end}} % of what is usual. Is something not mounted?'
   - alert: BackupPartMissing
     expr: gjallarhorn:alert:value{alertname="BackupPartMissing"}
     labels:
@@ -308,18 +308,18 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
-        {{if eq $kind "velero"}}See why it was skipped: `velero backup describe NAME --details`.{{else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
+        {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}}See why it was skipped: `velero backup describe NAME --details`.
+        {{- else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
       condition: backup_part_state{state=~"missing|empty"} == 1
       description: |-
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
-        The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.{{if eq $kind "velero"}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
+        The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
+        {{- if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part}}, missing part alert cleared'
+      over: '{{$labels.target}}: {{reReplaceAll ".{3,}(.{28})" "…$1" $labels.part}}, missing part alert cleared'
       runbook_url: /runbooks/BackupPartMissing
       summary: |-
-        {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
-        {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
+        {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state =.Labels.state}}{{end -}}
+        {{$labels.target}}: part {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, it had data before
   - alert: BackupVerifyFailed
     expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
     labels:
@@ -335,7 +335,7 @@ groups:
       runbook_url: /runbooks/BackupVerifyFailed
       summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable. Read the log of its job'
   - alert: BackupDamaged
-    expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -351,9 +351,9 @@ groups:
       runbook_url: /runbooks/BackupDamaged
       summary: |-
         {{$labels.target}}: {{with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part" -}}
-        backup of {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
+        backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
   - alert: BackupNotReadBack
-    expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"} and gjallarhorn:alert:lasted >= 259200
+    expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"}and gjallarhorn:alert:lasted >= 259200
     labels:
       alert_group: ''
       alert_id: ''
@@ -367,7 +367,7 @@ groups:
       runbook_url: /runbooks/BackupNotReadBack
       summary: '{{$labels.target}}: not read back for days, so damage goes unnoticed. Run gjallarhorn-exporter explain backup'
   - alert: BackupScheduleRemoved
-    expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -377,9 +377,9 @@ groups:
       condition: time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}
       description: Its backups are no longer expected, so nothing else tells you that they have stopped.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}removed schedule alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}removed schedule alert cleared'
       runbook_url: /runbooks/BackupScheduleRemoved
-      summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}was removed, it makes no more backups. Was that you?'
+      summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}was removed, it makes no more backups. Was that you?'
   - alert: BackupPaused
     expr: gjallarhorn:alert:value{alertname="BackupPaused"}
     labels:
@@ -388,16 +388,16 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
+        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind =.Labels.kind}}{{end -}}
         Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
       condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job, instance, target, item) backup_paused == 1
       description: A paused schedule makes no backups and is never overdue, while its old backups may expire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}paused backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}paused backup alert cleared'
       runbook_url: /runbooks/BackupPaused
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
+        {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
   - alert: BackupForgotten
     expr: gjallarhorn:alert:value{alertname="BackupForgotten"}
     labels:
@@ -409,13 +409,13 @@ groups:
       condition: backup_forgotten_timestamp_seconds{reason="old"}
       description: It has made no backup for longer than `forget-after`, and raises no more alerts until it makes one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}forgotten backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}forgotten backup alert cleared'
       runbook_url: /runbooks/BackupForgotten
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
+        {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
   - alert: BackupLost
-    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -427,11 +427,11 @@ groups:
       condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0
       description: Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script or an intruder.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
-      summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} are GONE. Who deleted them?'
+      summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} are GONE. Who deleted them?'
   - alert: BackupLost
-    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -443,13 +443,13 @@ groups:
       condition: increase(backup_lost_total[1d]) > 0
       description: Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script or an intruder.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
+      over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
+        {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
   - alert: BackupUnreadable
-    expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupUnreadable"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -462,10 +462,10 @@ groups:
       over: '{{$labels.target}}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable
       summary: |-
-        {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
+        {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state =.Labels.state}}{{end -}}
         {{$labels.target}}: cannot see its backups ({{$state}}). Run gjallarhorn-exporter explain backup on {{stripPort $labels.instance}}
   - alert: BackupsLeftOut
-    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -481,7 +481,7 @@ groups:
       runbook_url: /runbooks/BackupsLeftOut
       summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}} {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run gjallarhorn-exporter explain backup'
   - alert: BackupStoreUnavailable
-    expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -601,7 +601,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:last_seen
@@ -619,7 +619,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-coverage
   - alert: BackupDataDropped
-    expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupDataDropped"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -629,13 +629,13 @@ groups:
       condition: backup_data_state{state="dropped"} == 1
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, backup alert cleared'
+      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}}, backup alert cleared'
       runbook_url: /runbooks/BackupDataDropped
       summary: |-
-        {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
+        {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupMissing
-    expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupMissing"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -645,13 +645,13 @@ groups:
       condition: backup_data_state{state="none"} == 1
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, backup alert cleared'
+      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing
       summary: |-
-        {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
+        {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupCopyExpiring
-    expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -661,9 +661,9 @@ groups:
       condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7
       description: Velero deletes that Backup, and no new one is expected before.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopyExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, expiry alert cleared'
+      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}}, expiry alert cleared'
       runbook_url: /runbooks/BackupCopyExpiring
-      summary: '{{stripPort $labels.instance}}: last copy of {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within 2{{else}}in {{$value}}{{end}} days. Back it up'
+      summary: '{{stripPort $labels.instance}}: last copy of {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within 2{{else}}in {{$value}}{{end}} days. Back it up'
   - alert: BackupClaimRecreated
     expr: gjallarhorn:alert:value{alertname="BackupClaimRecreated"}
     labels:
@@ -675,11 +675,11 @@ groups:
       condition: backup_data_recreated_smaller == 1
       description: Its earlier data is lost when the older Backups expire.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, new claim alert cleared'
+      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}}, new claim alert cleared'
       runbook_url: /runbooks/BackupClaimRecreated
-      summary: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} was created anew with far less data. Restore it?'
+      summary: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} was created anew with far less data. Restore it?'
   - alert: BackupPoolUnknown
-    expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -693,7 +693,7 @@ groups:
       runbook_url: /runbooks/BackupPoolUnknown
       summary: '{{$labels.target}}: its backups may be on the same disks as the data. Set its pool'
   - alert: BackupCoverageUnknown
-    expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

@@ -32,15 +32,15 @@ groups:
   - record: gjallarhorn:term:low_0
     expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]))
   - record: gjallarhorn:term:low_4
-    expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 4d))
+    expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 4d))
   - record: gjallarhorn:term:low_before
     expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0+on(job,pool)group_left()max by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance)up)
   - record: gjallarhorn:term:growth
     expr: |-
-      label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d))-gjallarhorn:term:low_0,"day","0","","")
-      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
-      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
-      or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
+      label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d))-gjallarhorn:term:low_0,"day","0","","")
+      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d)),"day","1","","")
+      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d)),"day","2","","")
+      or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d)),"day","3","","")
   - record: gjallarhorn:check
     expr: label_join((gjallarhorn:term:percent_of_quota>=90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))or on(job,instance,pool,dataset)gjallarhorn:term:percent_of_quota>=90 or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota>=90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}>=900,"alert_id","/","job","instance","pool","dataset")or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
     labels:
@@ -109,7 +109,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:last_seen
@@ -127,7 +127,7 @@ groups:
     labels:
       alert_group: gjallarhorn-datasets
   - alert: ZfsQuotaNearlyFull
-    expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -149,7 +149,7 @@ groups:
         {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
         {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}} {{if ge $value 100.0}}has used up its quota, writes fail{{else}}is at {{$value}} % of its quota{{end}}. {{if $labels.persistentvolumeclaim}}Make it larger{{else}}Free space or raise it{{end}}
   - alert: ZfsDatasetLocked
-    expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -157,7 +157,7 @@ groups:
     annotations:
       action: |-
         Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-        {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+        {{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
       condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Encrypted data on {{$labels.pool}} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -165,9 +165,9 @@ groups:
       runbook_url: /runbooks/ZfsDatasetLocked
       summary: |-
         {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
+        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
   - alert: ZfsDatasetUnmounted
-    expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -181,9 +181,9 @@ groups:
       runbook_url: /runbooks/ZfsDatasetUnmounted
       summary: |-
         {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
+        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
   - alert: ZfsPoolReadOnly
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -197,7 +197,7 @@ groups:
       runbook_url: /runbooks/ZfsPoolReadOnly
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is imported read-only, all writes and snapshots fail'
   - alert: ZfsPoolFillingUp
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

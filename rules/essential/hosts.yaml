@@ -99,7 +99,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:last_seen
@@ -117,14 +117,14 @@ groups:
     labels:
       alert_group: gjallarhorn-hosts
   - alert: HostDiskFull
-    expr: gjallarhorn:alert:value{alertname="HostDiskFull"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
@@ -133,7 +133,7 @@ groups:
       runbook_url: /runbooks/HostDiskFull
       summary: '{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on the system disk, programs fail when it is full. Delete files'
   - alert: HostDiskReadOnly
-    expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -147,22 +147,22 @@ groups:
       runbook_url: /runbooks/HostDiskReadOnly
       summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} has become read-only, nothing is saved there. Copy its data, then read dmesg'
   - alert: DiskFailing
-    expr: gjallarhorn:alert:value{alertname="DiskFailing"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
       condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning > 0
       description: Disks that report this often stop within days or weeks. In a ZFS pool, the other disks still have the data.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}}, failing disk alert cleared
       runbook_url: /runbooks/DiskFailing
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it

@@ -141,7 +141,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:last_seen
@@ -166,20 +166,20 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
       condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
       runbook_url: /runbooks/DiskErrors
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}} has errors, it may be read-only now. Save its data and replace it
   - alert: EccNotReported
-    expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -193,7 +193,7 @@ groups:
       runbook_url: /runbooks/EccNotReported
       summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver'
   - alert: MainsLost
-    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted >= 30
+    expr: gjallarhorn:alert:value{alertname="MainsLost"}and gjallarhorn:alert:lasted >= 30
     labels:
       alert_group: ''
       alert_id: ''
@@ -223,7 +223,7 @@ groups:
       runbook_url: /runbooks/UpsBatteryLow
       summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops within minutes. Shut down now'
   - alert: UpsBatteryOld
-    expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -237,7 +237,7 @@ groups:
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops everything. Order a new one'
   - alert: UpsSilent
-    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="UpsSilent"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -251,7 +251,7 @@ groups:
       runbook_url: /runbooks/UpsSilent
       summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
   - alert: GatewayDown
-    expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted >= 180
+    expr: gjallarhorn:alert:value{alertname="GatewayDown"}and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
@@ -265,7 +265,7 @@ groups:
       runbook_url: /runbooks/GatewayDown
       summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
   - alert: InternetDown
-    expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="InternetDown"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -279,7 +279,7 @@ groups:
       runbook_url: /runbooks/InternetDown
       summary: 'home: no internet, nothing outside of the house answers. Check the modem, then call the provider'
   - alert: DnsDown
-    expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted >= 180
+    expr: gjallarhorn:alert:value{alertname="DnsDown"}and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
@@ -293,7 +293,7 @@ groups:
       runbook_url: /runbooks/DnsDown
       summary: 'home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)'
   - alert: WebsiteDown
-    expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -307,7 +307,7 @@ groups:
       runbook_url: /runbooks/WebsiteDown
       summary: '{{$labels.target}}: website does not work, internet and DNS do. Check its pod and the ingress'
   - alert: WebsiteCertExpiring
-    expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

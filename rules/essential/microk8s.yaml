@@ -119,7 +119,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:last_seen
@@ -137,7 +137,7 @@ groups:
     labels:
       alert_group: gjallarhorn-microk8s
   - alert: KubernetesDown
-    expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -155,7 +155,7 @@ groups:
         {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
         {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
   - alert: ApiServerDown
-    expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -173,7 +173,7 @@ groups:
         {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
         {{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
   - alert: NodeNotReady
-    expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted >= 720
+    expr: gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted >= 720
     labels:
       alert_group: ''
       alert_id: ''
@@ -187,7 +187,7 @@ groups:
       runbook_url: /runbooks/NodeNotReady
       summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do not run. Check kubelite and containerd there'
   - alert: KubeNodeDrained
-    expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"} and gjallarhorn:alert:lasted >= 720
+    expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted >= 720
     labels:
       alert_group: ''
       alert_id: ''
@@ -201,7 +201,7 @@ groups:
       runbook_url: /runbooks/KubeNodeDrained
       summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start. Run kubectl uncordon {{$labels.instance}}'
   - alert: UpgradeUnfinished
-    expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted >= 86400
+    expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted >= 86400
     labels:
       alert_group: ''
       alert_id: ''
@@ -217,7 +217,7 @@ groups:
         {{$labels.cluster}}: upgrade is unfinished
         {{- with query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
   - alert: VersionSkewUnsupported
-    expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -233,7 +233,7 @@ groups:
         {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node" -}}
         1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
   - alert: NodeListMismatch
-    expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -249,10 +249,10 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
       runbook_url: /runbooks/NodeListMismatch
       summary: |-
-        {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
+        {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why =.Labels.reason}}{{end -}}
         {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
   - alert: NodeRoleLabelWrong
-    expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''

@@ -79,7 +79,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-prometheus"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-prometheus
   - record: gjallarhorn:alert:last_seen
@@ -110,7 +110,7 @@ groups:
       runbook_url: /runbooks/PrometheusNotStoring
       summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its clock is behind its data, run timedatectl{{else}}Check whether its disk is full{{end}}'
   - alert: PrometheusNotStoring
-    expr: gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -124,7 +124,7 @@ groups:
       runbook_url: /runbooks/PrometheusNotStoring
       summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data, it stops storing next. Check its disk with df -h'
   - alert: AlertmanagerNotSending
-    expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''

@@ -149,7 +149,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:last_seen
@@ -167,7 +167,7 @@ groups:
     labels:
       alert_group: gjallarhorn-watching
   - alert: ExporterDown
-    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -185,7 +185,7 @@ groups:
         {{if $labels.instance -}}
         {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml{{end}}
   - alert: ExporterDown
-    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -203,7 +203,7 @@ groups:
         {{if $labels.instance -}}
         {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml{{end}}
   - alert: RoleMissing
-    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted >= 240
+    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted >= 240
     labels:
       alert_group: ''
       alert_id: ''
@@ -221,7 +221,7 @@ groups:
         {{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
         {{- else}}answers without ZFS, its pools are not monitored. Is another machine at its address?{{end}}
   - alert: RoleMissing
-    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted >= 240
+    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}and gjallarhorn:alert:lasted >= 240
     labels:
       alert_group: ''
       alert_id: ''
@@ -235,7 +235,7 @@ groups:
       runbook_url: /runbooks/RoleMissing
       summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}} role any more. Run gjallarhorn-exporter discover'
   - alert: HostnameChanged
-    expr: gjallarhorn:alert:value{alertname="HostnameChanged"} and gjallarhorn:alert:lasted >= 1200
+    expr: gjallarhorn:alert:value{alertname="HostnameChanged"}and gjallarhorn:alert:lasted >= 1200
     labels:
       alert_group: ''
       alert_id: ''
@@ -249,7 +249,7 @@ groups:
       runbook_url: /runbooks/HostnameChanged
       summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}} answers at its address now. Check that address'
   - alert: SourceBlocked
-    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -263,7 +263,7 @@ groups:
       runbook_url: /runbooks/SourceBlocked
       summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration $value}}, a disk may be dead. Check dmesg -T'
   - alert: SourceBlocked
-    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -277,7 +277,7 @@ groups:
       runbook_url: /runbooks/SourceBlocked
       summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}} has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg -T'
   - alert: SourceStale
-    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -290,10 +290,10 @@ groups:
       over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, missing data alert cleared'
       runbook_url: /runbooks/SourceStale
       summary: |-
-        {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
+        {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
         . Run gjallarhorn-exporter explain {{$labels.role}}
   - alert: SourceLost
-    expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="SourceLost"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -307,7 +307,7 @@ groups:
       runbook_url: /runbooks/SourceLost
       summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}} {{$labels.source}} died. Check dmesg -T, then restart the exporter'
   - alert: SeriesLeftOut
-    expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -323,7 +323,7 @@ groups:
       runbook_url: /runbooks/SeriesLeftOut
       summary: '{{stripPort $labels.instance}}: {{printf "%.0f" $value}} {{$labels.role}} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{$labels.role}}'
   - alert: RulesFailing
-    expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -462,7 +462,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:last_seen
@@ -480,7 +480,7 @@ groups:
     labels:
       alert_group: gjallarhorn-router
   - alert: RouterDown
-    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -494,7 +494,7 @@ groups:
       runbook_url: /runbooks/RouterDown
       summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert is delivered. Start gjallarhorn-router'
   - alert: RouterDown
-    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -508,7 +508,7 @@ groups:
       runbook_url: /runbooks/RouterDown
       summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check prometheus.yml'
   - alert: RouterOldestUndelivered
-    expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -522,7 +522,7 @@ groups:
       runbook_url: /runbooks/RouterOldestUndelivered
       summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has been waiting for {{humanizeDuration $value}}. Run gjallarhorn-router explain'
   - alert: RouterTargetDown
-    expr: gjallarhorn:alert:value{alertname="RouterTargetDown"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -536,7 +536,7 @@ groups:
       runbook_url: /runbooks/RouterTargetDown
       summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages. Check its webhook address or password'
   - alert: RouterJournalDown
-    expr: gjallarhorn:alert:value{alertname="RouterJournalDown"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="RouterJournalDown"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''

@@ -89,7 +89,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-gitops"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-gitops
   - record: gjallarhorn:alert:last_seen
@@ -107,7 +107,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-gitops
   - alert: FluxStuck
-    expr: gjallarhorn:alert:value{alertname="FluxStuck"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="FluxStuck"}and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -121,7 +121,7 @@ groups:
       runbook_url: /runbooks/FluxStuck
       summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it, changes in Git have no effect. Run flux get all -A'
   - alert: ArgoAppStuck
-    expr: gjallarhorn:alert:value{alertname="ArgoAppStuck"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -135,7 +135,7 @@ groups:
       runbook_url: /runbooks/ArgoAppStuck
       summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{$labels.name}}'
   - alert: SealedSecretFailed
-    expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''

@@ -30,7 +30,7 @@ groups:
   - record: gjallarhorn:term:house_machines
     expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
   - record: gjallarhorn:term:memory_at_kills
-    expr: min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s] offset 15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m] offset 15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m] offset 15s)))[15m:15s])
+    expr: min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset 15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m]offset 15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m]offset 15s)))[15m:15s])
   - record: gjallarhorn:check
     expr: |-
       label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-90/100)<20
@@ -163,7 +163,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:last_seen
@@ -181,27 +181,27 @@ groups:
     labels:
       alert_group: gjallarhorn-house-hosts
   - alert: HostDiskFilling
-    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100
       description: There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
       runbook_url: /runbooks/HostDiskFilling
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
   - alert: HostInodesLow
-    expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -212,11 +212,11 @@ groups:
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
       runbook_url: /runbooks/HostInodesLow
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
   - alert: HostRebootLoop
     expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
@@ -233,7 +233,7 @@ groups:
       runbook_url: /runbooks/HostRebootLoop
       summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an hour. Check its power supply, then its log'
   - alert: HostMemoryLow
-    expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="HostMemoryLow"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -247,7 +247,7 @@ groups:
       runbook_url: /runbooks/HostMemoryLow
       summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory left, the kernel kills programs next. Run top -o %MEM'
   - alert: HostOutOfMemory
-    expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted >= 120
+    expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"}and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -261,7 +261,7 @@ groups:
       runbook_url: /runbooks/HostOutOfMemory
       summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}} {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed process'''
   - alert: HostMemoryLimitReached
-    expr: gjallarhorn:alert:value{alertname="HostMemoryLimitReached"} and gjallarhorn:alert:lasted >= 120
+    expr: gjallarhorn:alert:value{alertname="HostMemoryLimitReached"}and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -303,7 +303,7 @@ groups:
       runbook_url: /runbooks/EccCorrected
       summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within a day, a module starts to fail. Reseat it'
   - alert: HostTooHot
-    expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -314,14 +314,14 @@ groups:
       description: At its limit the device slows down or switches itself off.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
       runbook_url: /runbooks/HostTooHot
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
   - alert: HostClockNotSynced
-    expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -335,7 +335,7 @@ groups:
       runbook_url: /runbooks/HostClockNotSynced
       summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and certificates fail when it is wrong. Run timedatectl'
   - alert: HostUnitFailed
-    expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -349,7 +349,7 @@ groups:
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not run. See systemctl status {{$labels.name}}'
   - alert: HostLinkSlow
-    expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="HostLinkSlow"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -360,9 +360,9 @@ groups:
       description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and volumes on the network get ten times slower.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{$labels.device}}, slow network alert cleared
       runbook_url: /runbooks/HostLinkSlow
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable

@@ -121,7 +121,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:last_seen
@@ -139,7 +139,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - alert: KubeNodeDown
-    expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="KubeNodeDown"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -153,7 +153,7 @@ groups:
       runbook_url: /runbooks/KubeNodeDown
       summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not run. Check power and network'
   - alert: KubeNodeEvicting
-    expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -167,7 +167,7 @@ groups:
       runbook_url: /runbooks/KubeNodeEvicting
       summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory is full. Move an app away{{end}}'
   - alert: AppDown
-    expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="AppDown"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -186,7 +186,7 @@ groups:
         {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1,count by(reason)(kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}==1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
         . Run kubectl -n {{$labels.namespace}} get pods
   - alert: AppUpdateFailed
-    expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -207,7 +207,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
       condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       description: Kubernetes has started it again. If it always needs that much, this repeats.
@@ -216,7 +216,7 @@ groups:
       runbook_url: /runbooks/AppOutOfMemory
       summary: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod}}: was killed, it needs more memory than its limit. Raise the limit'
   - alert: VolumeFull
-    expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="VolumeFull"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -230,7 +230,7 @@ groups:
       runbook_url: /runbooks/VolumeFull
       summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
   - alert: CronJobFailing
-    expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted >= 21600
+    expr: gjallarhorn:alert:value{alertname="CronJobFailing"}and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
@@ -246,7 +246,7 @@ groups:
         {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time()-max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q}))/3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
         . Run kubectl -n {{$labels.namespace}} get jobs
   - alert: ClusterDnsFailing
-    expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''

@@ -79,7 +79,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-stores"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-stores"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-stores
   - record: gjallarhorn:alert:last_seen
@@ -97,7 +97,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-stores
   - alert: MinioFull
-    expr: gjallarhorn:alert:value{alertname="MinioFull"} and gjallarhorn:alert:lasted >= 1800
+    expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -111,7 +111,7 @@ groups:
       runbook_url: /runbooks/MinioFull
       summary: '{{$labels.job}}: MinIO is almost full ({{printf "%.0f" $value}}% left), backups fail next. Delete old ones'
   - alert: MinioDriveOffline
-    expr: gjallarhorn:alert:value{alertname="MinioDriveOffline"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="MinioDriveOffline"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''

@@ -52,7 +52,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_free_bytes
-      <on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow"}>=21600,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))
+      <on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow"}>=21600,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupSpaceLow
@@ -119,7 +119,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:last_seen
@@ -137,7 +137,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-optional
   - alert: BackupTakesTooLong
-    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -153,7 +153,7 @@ groups:
         {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end -}}
         {{$labels.target}}: backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} running for {{template "span" $value}}{{range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)}}, usually {{template "span" .Value}}{{end}}. Is it stuck?
   - alert: BackupInFuture
-    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupInFuture"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -169,7 +169,7 @@ groups:
         {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end -}}
         {{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is dated {{template "span" $value}} ahead. Check the clocks
   - alert: BackupStaleLock
-    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -187,7 +187,7 @@ groups:
         {{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         {{$value}} interrupted zfs receive, the next replication may fail. Resume or abort it{{else}}{{$value}} stale {{if eq $value 1.0}}lock stops{{else}}locks stop{{end}} the next backup or its clean-up. Run restic unlock{{end}}
   - alert: BackupSpaceLow
-    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted >= 21600
+    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"}and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
@@ -215,7 +215,7 @@ groups:
       runbook_url: /runbooks/BackupVerifyOverdue
       summary: '{{$labels.target}}: backups were last verified {{$value}} days ago. Verify them again'
   - alert: BackupWatchedTwice
-    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -229,7 +229,7 @@ groups:
       runbook_url: /runbooks/BackupWatchedTwice
       summary: '{{$labels.kind}}: {{$value}} exporters report the same backups, so each alert is sent {{$value}} times. Keep one'
   - alert: BackupCopiesMissing
-    expr: gjallarhorn:alert:value{alertname="BackupCopiesMissing"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupCopiesMissing"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

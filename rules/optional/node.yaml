@@ -89,7 +89,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-node-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-node-optional
   - record: gjallarhorn:alert:last_seen
@@ -107,7 +107,7 @@ groups:
     labels:
       alert_group: gjallarhorn-node-optional
   - alert: NodeSwapWillReturn
-    expr: gjallarhorn:alert:value{alertname="NodeSwapWillReturn"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="NodeSwapWillReturn"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -123,7 +123,7 @@ groups:
         {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q}==1` $labels.instance)|sortByLabel "by" -}}
         {{stripPort $labels.instance}}: swap will be on again after a reboot{{with $by}} (turned on by {{reReplaceAll "_" "-" (first .).Labels.by}}){{end}}. Disable it first
   - alert: NodeMachineIdDuplicate
-    expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -139,7 +139,7 @@ groups:
         {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance" -}}
         {{range $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
   - alert: NodeNotConform
-    expr: gjallarhorn:alert:value{alertname="NodeNotConform"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="NodeNotConform"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''

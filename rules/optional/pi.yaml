@@ -153,7 +153,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:last_seen
@@ -171,7 +171,7 @@ groups:
     labels:
       alert_group: gjallarhorn-pi-optional
   - alert: PiUnderVoltageSinceBoot
-    expr: gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -185,7 +185,7 @@ groups:
       runbook_url: /runbooks/PiUnderVoltageSinceBoot
       summary: '{{stripPort $labels.instance}}: voltage dropped at least once since boot, before the exporter started. Check the cable'
   - alert: PiClockBelowRequested
-    expr: gjallarhorn:alert:value{alertname="PiClockBelowRequested"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="PiClockBelowRequested"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -199,7 +199,7 @@ groups:
       runbook_url: /runbooks/PiClockBelowRequested
       summary: '{{stripPort $labels.instance}}: CPU runs at {{$value}} % of the clock speed that Linux asked for. Check heat and power'
   - alert: PiHot
-    expr: gjallarhorn:alert:value{alertname="PiHot"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="PiHot"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -213,7 +213,7 @@ groups:
       runbook_url: /runbooks/PiHot
       summary: '{{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C for 10 min, throttles from 80 °C. Check fan and dust'
   - alert: PiSoftTempLimit
-    expr: gjallarhorn:alert:value{alertname="PiSoftTempLimit"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="PiSoftTempLimit"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -227,7 +227,7 @@ groups:
       runbook_url: /runbooks/PiSoftTempLimit
       summary: '{{stripPort $labels.instance}}: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board'
   - alert: PiFanStalled
-    expr: gjallarhorn:alert:value{alertname="PiFanStalled"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="PiFanStalled"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -241,7 +241,7 @@ groups:
       runbook_url: /runbooks/PiFanStalled
       summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning and the CPU gets warmer. Check its plug'
   - alert: PiFanGone
-    expr: gjallarhorn:alert:value{alertname="PiFanGone"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="PiFanGone"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -255,7 +255,7 @@ groups:
       runbook_url: /runbooks/PiFanGone
       summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
   - alert: PiSupplyLow
-    expr: gjallarhorn:alert:value{alertname="PiSupplyLow"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="PiSupplyLow"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -269,7 +269,7 @@ groups:
       runbook_url: /runbooks/PiSupplyLow
       summary: '{{stripPort $labels.instance}}: power supply at {{printf "%.2f" $value}} V, the CPU slows down at 4.63 V. Check the cable'
   - alert: PiPsuWeak
-    expr: gjallarhorn:alert:value{alertname="PiPsuWeak"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="PiPsuWeak"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -297,7 +297,7 @@ groups:
       runbook_url: /runbooks/PiResetByPower
       summary: '{{stripPort $labels.instance}}: reset by {{reReplaceAll "_" "-" $labels.cause}}. {{if eq $labels.cause "over_temperature"}}Check fan and dust{{else}}Check cable and power supply{{end}}'
   - alert: PiRtcCellLow
-    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow"}and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -311,7 +311,7 @@ groups:
       runbook_url: /runbooks/PiRtcCellLow
       summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}} V, the time is lost without power. Replace it'
   - alert: PiSensorLost
-    expr: gjallarhorn:alert:value{alertname="PiSensorLost"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="PiSensorLost"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -325,7 +325,7 @@ groups:
       runbook_url: /runbooks/PiSensorLost
       summary: '{{stripPort $labels.instance}}: {{$labels.source}} cannot be read any more. Run gjallarhorn-exporter explain pi'
   - alert: PiSamplerStale
-    expr: gjallarhorn:alert:value{alertname="PiSamplerStale"} and gjallarhorn:alert:lasted >= 60
+    expr: gjallarhorn:alert:value{alertname="PiSamplerStale"}and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''

@@ -169,7 +169,7 @@ groups:
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:last_seen
@@ -187,7 +187,7 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum-optional
   - alert: VoterNotPromoted
-    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -215,7 +215,7 @@ groups:
       runbook_url: /runbooks/LeaderFlapping
       summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
   - alert: SplitView
-    expr: gjallarhorn:alert:value{alertname="SplitView"} and gjallarhorn:alert:lasted >= 30
+    expr: gjallarhorn:alert:value{alertname="SplitView"}and gjallarhorn:alert:lasted >= 30
     labels:
       alert_group: ''
       alert_id: ''
@@ -229,7 +229,7 @@ groups:
       runbook_url: /runbooks/SplitView
       summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster may be split. Check the network'
   - alert: PartialPartition
-    expr: gjallarhorn:alert:value{alertname="PartialPartition"} and gjallarhorn:alert:lasted >= 120
+    expr: gjallarhorn:alert:value{alertname="PartialPartition"}and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -243,7 +243,7 @@ groups:
       runbook_url: /runbooks/PartialPartition
       summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}}, other nodes can. Check firewall and route'
   - alert: RoleTableDiffers
-    expr: gjallarhorn:alert:value{alertname="RoleTableDiffers"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleTableDiffers"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -257,7 +257,7 @@ groups:
       runbook_url: /runbooks/RoleTableDiffers
       summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than the leader, it may be behind. Check its log'
   - alert: RemovedNodeRunning
-    expr: gjallarhorn:alert:value{alertname="RemovedNodeRunning"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="RemovedNodeRunning"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -271,7 +271,7 @@ groups:
       runbook_url: /runbooks/RemovedNodeRunning
       summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running, its pods are not managed. Run leave there'
   - alert: DomainNotTolerated
-    expr: gjallarhorn:alert:value{alertname="DomainNotTolerated"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="DomainNotTolerated"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -285,7 +285,7 @@ groups:
       runbook_url: /runbooks/DomainNotTolerated
       summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it has too many voters. Spread them'
   - alert: CertMismatch
-    expr: gjallarhorn:alert:value{alertname="CertMismatch"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="CertMismatch"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -299,7 +299,7 @@ groups:
       runbook_url: /runbooks/CertMismatch
       summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates and reject each other. Copy one to all'
   - alert: StoreDiskLow
-    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -313,7 +313,7 @@ groups:
       runbook_url: /runbooks/StoreDiskLow
       summary: '{{stripPort $labels.instance}}: {{humanize1024 $value}}B left on the datastore''s disk, this voter fails when it is full. Free up space'
   - alert: StoreCorrupt
-    expr: gjallarhorn:alert:value{alertname="StoreCorrupt"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreCorrupt"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -327,7 +327,7 @@ groups:
       runbook_url: /runbooks/StoreCorrupt
       summary: '{{stripPort $labels.instance}}: dqlite found {{$value}} corrupt {{if eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the disk'
   - alert: StoreGap
-    expr: gjallarhorn:alert:value{alertname="StoreGap"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreGap"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -341,7 +341,7 @@ groups:
       runbook_url: /runbooks/StoreGap
       summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may not start again. Do not restart this node'
   - alert: IdentityBroken
-    expr: gjallarhorn:alert:value{alertname="IdentityBroken"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="IdentityBroken"}and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -357,7 +357,7 @@ groups:
         {{stripPort $labels.instance}}: {{if eq $labels.check "address_local"}}its cluster address is not on this host, it may not start again. Restore the address
         {{- else if eq $labels.check "address_resolvable"}}its cluster name has no IP address, other nodes cannot reach it. Check DNS{{else if eq $labels.check "in_table"}}not in the leader's member list. Run gjallarhorn-exporter explain quorum{{else}}member list is out of date. Run gjallarhorn-exporter explain quorum{{end}}
   - alert: AioExhausted
-    expr: gjallarhorn:alert:value{alertname="AioExhausted"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="AioExhausted"}and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -371,7 +371,7 @@ groups:
       runbook_url: /runbooks/AioExhausted
       summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
   - alert: DqliteCpuHigh
-    expr: gjallarhorn:alert:value{alertname="DqliteCpuHigh"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="DqliteCpuHigh"}and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''

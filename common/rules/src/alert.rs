@@ -62,7 +62,7 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
     } else {
         rule.expr = own(VALUE, group, alert);
         if alert.wait.0 > 0 {
-            rule.expr += &format!(" and {LASTED} >= {}", values.wait_seconds);
+            rule.expr += &format!("and {LASTED} >= {}", values.wait_seconds);
         }
         // Prometheus drops a label whose value is empty.
         rule.labels

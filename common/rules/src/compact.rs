@@ -36,9 +36,9 @@ pub(crate) fn lists(expression: &str) -> String {
                     .any(|word| expression[at + 1..].starts_with(word))
             };
             let is_after = NONE_AFTER.iter().any(|word| compact.ends_with(word));
-            let follows_bracket = compact.ends_with(')')
+            let follows_bracket = compact.ends_with([')', ']'])
                 && expression[at + 1..].starts_with(char::is_alphabetic)
-                || compact.ends_with('}') && is_before(&["and ", "or ", "unless "]);
+                || compact.ends_with('}') && is_before(&["and ", "or ", "unless ", "offset "]);
             if is_after || is_before(&NONE_BEFORE) || follows_bracket {
                 continue;
             }
@@ -74,6 +74,9 @@ pub(crate) fn template(text: &str) -> String {
         ("{{ ", "{{"),
         (" }}", "}}"),
         (" := ", ":="),
+        (" = .", " =."),
+        (" | humanize", "|humanize"),
+        (" | sortByLabel", "|sortByLabel"),
         (") | ", ")|"),
         (" | first", "|first"),
         (" | value", "|value"),

@@ -71,16 +71,17 @@ groups:
       share_of_bytes: (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
       # Parts of texts. `span` prints seconds in their own unit.
       span: >-
-        {{ define "span" }}{{ query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value }}
+        {{ define "span" }}{{ query (printf `floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)` . . .) | first | value }}
         {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
-      item: '{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}'
+      item: '{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}'
       kind: >-
         {{ $kind := "" }}{{ range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target) }}{{ $kind = .Labels.kind }}{{ end -}}
+      is_velero: query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)
+      is_zfs: query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)
       # `$too_small`: the tool calls the newest backup a success, and it does not count.
       too_small: >-
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds
-        and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1`
-        $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+        and ignoring (result) backup_last_result{result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item) -}}
       failed_parts: >-
         query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"
       damaged_claims: >-
@@ -158,16 +159,14 @@ groups:
         annotations:
           summary: >-
             ${span}
-            ${kind}
-            {{ $labels.target }}: {{ if eq $kind "zfs" -}}
+            {{ $labels.target }}: {{ if ${is_zfs} -}}
             no snapshot{{ with $labels.item }} of ${item}{{ end }}, expected for {{ template "span" $value }}. Does the job include it?
             {{- else -}}
             {{ with $labels.item }}${item} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. Start it by hand{{ end }}
           over: >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}missing backup alert cleared
           action: >-
-            ${kind}
-            {{ if eq $kind "zfs" -}}
+            {{ if ${is_zfs} -}}
             Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
             {{- else -}}
             Start the backup by hand and read its output. Then compare the place it writes to with
@@ -229,7 +228,7 @@ groups:
             ${span}
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }}
-            {{ with and (ne $result "failed") (${failed_parts}) }}lacks {{ reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
+            {{ with and (ne $result "failed") (${failed_parts}) }}lacks {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
             {{- else }}{{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
             {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
             , the last good one is {{ template "span" (. | first | value) }} old
@@ -297,19 +296,17 @@ groups:
         annotations:
           summary: >-
             {{ $state := $labels.state }}{{ range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part) }}{{ $state = .Labels.state }}{{ end -}}
-            {{ $labels.target }}: part {{ reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part }} {{ $state }} in the last backup
+            {{ $labels.target }}: part {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.part }} {{ $state }} in the last backup
             {{- with $labels.item }} of ${item}{{ end }}, it had data before
           over: >-
-            {{ $labels.target }}: {{ reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part }}, missing part alert cleared
+            {{ $labels.target }}: {{ reReplaceAll ".{3,}(.{28})" "…$1" $labels.part }}, missing part alert cleared
           action: >-
-            ${kind}
-            {{ if eq $kind "velero" }}See why it was skipped: `velero backup describe NAME --details`.
+            {{ if ${is_velero} }}See why it was skipped: `velero backup describe NAME --details`.
             {{- else }}Look whether it is mounted and the job still includes it.{{ end }} If it is gone on purpose, add it to `retired` of
             the target.
           description: >-
-            ${kind}
             The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
-            {{- if eq $kind "velero" }} Velero skips hostPath volumes, and the volumes of pods that do not run.{{ end }}
+            {{- if ${is_velero} }} Velero skips hostPath volumes, and the volumes of pods that do not run.{{ end }}
           runbook_url: /runbooks/BackupPartMissing
 
       - alert: BackupVerifyFailed
@@ -351,7 +348,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.target }}: {{ with ${damaged_claims} -}}
-            backup of {{ reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }} is DAMAGED, it may not restore
+            backup of {{ reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }} is DAMAGED, it may not restore
             {{- else }}{{ if eq $value 0.0 }}repository is DAMAGED, some files cannot be restored
             {{- else }}{{ $value }} snapshot{{ if gt $value 1.0 }}s{{ end }} cannot be read, the disk may be failing{{ end }}. Run restic check{{ end }}
           over: >-
@@ -630,7 +627,7 @@ groups:
       not_covered: backup_data_state{state=~"none|dropped|late"} == 1
       covered: backup_data_state{state="covered"} == 1
       # Parts of texts.
-      data: '{{ $labels.type }} {{ reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data }}'
+      data: '{{ $labels.type }} {{ reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data }}'
       reason: >-
         {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool" }}its copies are on the same pool

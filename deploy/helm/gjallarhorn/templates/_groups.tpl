@@ -22,13 +22,16 @@ Sets each of `paths` in `into` to its groups. The last file of a group has it, a
 {{- end }}
 {{- end }}
 {{- end }}
+{{- $pattern := printf "gjallarhorn-(%s)" (join "|" $names) }}
+{{- /* It is in the rules some 40 times. */}}
+{{- if hasPrefix "house-" (first $names) }}{{ $pattern = printf "gjallarhorn-house-(%s)" (join "|" $names | replace "house-" "") }}{{ end }}
 {{- $rules := list }}
 {{- range $last.rules }}
 {{- if regexMatch $own (.record | default "") }}
 {{- $rules = concat $rules $checks }}{{ $checks = list }}
 {{- else if .record }}
 {{- /* A series keeps the `alert_group` of its file. */}}
-{{- $expr := replace (printf `=~"%s"` $last.name) (printf `=~"gjallarhorn-(%s)"` (join "|" $names)) .expr }}
+{{- $expr := replace (printf `=~"%s"` $last.name) (printf `=~"%s"` $pattern) .expr }}
 {{- $rules = append $rules (dict "record" .record "expr" $expr "labels" (ternary .labels (omit .labels "alert_group") (eq $expr .expr))) }}
 {{- end }}
 {{- end }}

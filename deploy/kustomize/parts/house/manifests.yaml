@@ -93,25 +93,25 @@ spec:
     -
       name: gjallarhorn-house-watchers
       rules:
-      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])>=0
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1d])>=0
           unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
-      - expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}unless
+      - expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}unless
           on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk
           by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or
-          on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+          on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |-
-          0*gjallarhorn:held{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
       - expr: |-
@@ -197,10 +197,10 @@ spec:
           by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or
           last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max
           by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or
-          0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]
-          offset 15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m]
-          offset 15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m]
-          offset 15s)))[15m:15s])
+          0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset
+          15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m]offset
+          15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m]offset
+          15s)))[15m:15s])
         record: gjallarhorn:term:memory_at_kills
       - expr: |-
           label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-90/100)<20
@@ -438,39 +438,39 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-          or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+          or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
-          or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+          or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
-          or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])^0*time()-86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+          or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
-      - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+on(alertname,severity,alert_id)group_left()max
+      - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}+on(alertname,severity,alert_id)group_left()max
           by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or
-          last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])and
+          last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1d])and
           gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
@@ -478,9 +478,9 @@ spec:
           alert_group: gjallarhorn-house-watchers
         record: gjallarhorn:alert:evaluated
       - expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group
-          by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk
+          by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk
           by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or
-          on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval
+          on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval
           $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1
           %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno
           data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
@@ -503,7 +503,7 @@ spec:
           summary: |-
             {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}>0)-time())/86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end -}}
             . Run kubectl get challenges -A
-        expr: gjallarhorn:alert:value{alertname="CertificateNotRenewed"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="CertificateNotRenewed"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -512,7 +512,7 @@ spec:
       - alert: DiskBadSectors
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.
           condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
             > 0
@@ -522,13 +522,13 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}}, new bad sectors alert cleared
           runbook_url: /runbooks/DiskBadSectors
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
-        expr: gjallarhorn:alert:value{alertname="DiskBadSectors"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="DiskBadSectors"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -547,7 +547,7 @@ spec:
           runbook_url: /runbooks/FluxStuck
           summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it,
             changes in Git have no effect. Run flux get all -A'
-        expr: gjallarhorn:alert:value{alertname="FluxStuck"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="FluxStuck"}and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -567,7 +567,7 @@ spec:
           runbook_url: /runbooks/ArgoAppStuck
           summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
             Run argocd app get {{$labels.name}}'
-        expr: gjallarhorn:alert:value{alertname="ArgoAppStuck"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -588,7 +588,7 @@ spec:
           runbook_url: /runbooks/SealedSecretFailed
           summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}:
             this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
-        expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -597,7 +597,7 @@ spec:
       - alert: HostDiskFilling
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 *
             2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes
@@ -608,13 +608,13 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
           runbook_url: /runbooks/HostDiskFilling
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
-        expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -633,13 +633,13 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
           runbook_url: /runbooks/HostInodesLow
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
-        expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -679,7 +679,7 @@ spec:
           runbook_url: /runbooks/HostMemoryLow
           summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory
             left, the kernel kills programs next. Run top -o %MEM'
-        expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostMemoryLow"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -702,7 +702,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}}
             {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed
             process'''
-        expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"}and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -725,7 +725,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: the kernel killed {{$value}} {{if eq
             $value 1.0}}program{{else}}programs{{end}}, probably at the memory limit of
             a container'
-        expr: gjallarhorn:alert:value{alertname="HostMemoryLimitReached"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostMemoryLimitReached"}and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -782,13 +782,13 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
           runbook_url: /runbooks/HostTooHot
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
-        expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -809,7 +809,7 @@ spec:
           runbook_url: /runbooks/HostClockNotSynced
           summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and
             certificates fail when it is wrong. Run timedatectl'
-        expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -829,7 +829,7 @@ spec:
           runbook_url: /runbooks/HostUnitFailed
           summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not
             run. See systemctl status {{$labels.name}}'
-        expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -845,13 +845,13 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{$labels.device}}, slow network alert cleared
           runbook_url: /runbooks/HostLinkSlow
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
-        expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostLinkSlow"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -873,7 +873,7 @@ spec:
           runbook_url: /runbooks/KubeNodeDown
           summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not
             run. Check power and network'
-        expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="KubeNodeDown"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -899,7 +899,7 @@ spec:
           summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its
             {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory
             is full. Move an app away{{end}}'
-        expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -923,8 +923,8 @@ spec:
           summary: |-
             {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1,count by(reason)(kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}==1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
             . Run kubectl -n {{$labels.namespace}} get pods
-        expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted
-          >= 900
+        expr: gjallarhorn:alert:value{alertname="AppDown"}and gjallarhorn:alert:lasted >=
+          900
         labels:
           alert_group: ""
           alert_id: ""
@@ -945,7 +945,7 @@ spec:
           runbook_url: /runbooks/AppUpdateFailed
           summary: '{{$labels.namespace}}/{{$labels.app}}: the new version does not start,
             the old one still runs. Run kubectl -n {{$labels.namespace}} get pods'
-        expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -954,7 +954,7 @@ spec:
       - alert: AppOutOfMemory
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
           condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring
             (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}
@@ -991,7 +991,7 @@ spec:
           runbook_url: /runbooks/VolumeFull
           summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost
             full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
-        expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="VolumeFull"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1011,7 +1011,7 @@ spec:
           summary: |-
             {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time()-max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q}))/3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
             . Run kubectl -n {{$labels.namespace}} get jobs
-        expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="CronJobFailing"}and gjallarhorn:alert:lasted
           >= 21600
         labels:
           alert_group: ""
@@ -1033,7 +1033,7 @@ spec:
           runbook_url: /runbooks/ClusterDnsFailing
           summary: 'cluster: {{printf "%.0f" $value}}% of DNS queries fail, apps lose their
             connections. Check the DNS server of your network'
-        expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1054,7 +1054,7 @@ spec:
           runbook_url: /runbooks/MinioFull
           summary: '{{$labels.job}}: MinIO is almost full ({{printf "%.0f" $value}}% left),
             backups fail next. Delete old ones'
-        expr: gjallarhorn:alert:value{alertname="MinioFull"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="MinioFull"}and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -1074,7 +1074,7 @@ spec:
           runbook_url: /runbooks/MinioDriveOffline
           summary: '{{$labels.job}}: MinIO has lost {{$value}} {{if eq $value 1.0}}drive{{else}}drives{{end}},
             backups may become unreadable. Run mc admin info'
-        expr: gjallarhorn:alert:value{alertname="MinioDriveOffline"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="MinioDriveOffline"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1097,7 +1097,7 @@ spec:
           runbook_url: /runbooks/ConfigRejected
           summary: '{{stripPort $labels.instance}}: {{$labels.job}} rejected its new configuration,
             the old one is in use. Read its log'
-        expr: gjallarhorn:alert:value{alertname="ConfigRejected"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ConfigRejected"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1117,7 +1117,7 @@ spec:
           runbook_url: /runbooks/ScrapeFailing
           summary: '{{stripPort $labels.instance}}: {{$labels.job}} does not respond to
             Prometheus, its alerts cannot fire. Is it running?'
-        expr: gjallarhorn:alert:value{alertname="ScrapeFailing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ScrapeFailing"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""

@@ -539,7 +539,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0
-          or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"} offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
+          or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"}offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiUnderVoltage
@@ -547,7 +547,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+          or(label_replace(gjallarhorn:current{alertname="PiThrottled"}>=120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"}offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiThrottled
@@ -936,7 +936,7 @@ spec:
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
@@ -960,7 +960,7 @@ spec:
       - alert: HostDiskFull
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
@@ -973,7 +973,7 @@ spec:
           runbook_url: /runbooks/HostDiskFull
           summary: '{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left
             on the system disk, programs fail when it is full. Delete files'
-        expr: gjallarhorn:alert:value{alertname="HostDiskFull"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -994,7 +994,7 @@ spec:
           runbook_url: /runbooks/HostDiskReadOnly
           summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} has become read-only,
             nothing is saved there. Copy its data, then read dmesg'
-        expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1003,7 +1003,7 @@ spec:
       - alert: DiskFailing
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
           condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning
             > 0
@@ -1013,13 +1013,13 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}}, failing disk alert cleared
           runbook_url: /runbooks/DiskFailing
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
-        expr: gjallarhorn:alert:value{alertname="DiskFailing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1028,7 +1028,7 @@ spec:
       - alert: DiskErrors
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
           description: The file system found damaged data within the last day. Many systems
@@ -1037,11 +1037,11 @@ spec:
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
           runbook_url: /runbooks/DiskErrors
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}} has errors, it may be read-only now. Save its data and replace it
         expr: gjallarhorn:alert:value{alertname="DiskErrors"}
         labels:
@@ -1063,7 +1063,7 @@ spec:
           runbook_url: /runbooks/EccNotReported
           summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory
             module, its driver is missing. Load the EDAC driver'
-        expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1085,7 +1085,7 @@ spec:
           summary: |-
             {{or $labels.ups "UPS"}}: power cut
             {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})/60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
-        expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="MainsLost"}and gjallarhorn:alert:lasted
           >= 30
         labels:
           alert_group: ""
@@ -1122,7 +1122,7 @@ spec:
           runbook_url: /runbooks/UpsBatteryOld
           summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops
             everything. Order a new one'
-        expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1142,7 +1142,7 @@ spec:
           runbook_url: /runbooks/UpsSilent
           summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed.
             Check its USB cable'
-        expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="UpsSilent"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1160,7 +1160,7 @@ spec:
           over: 'home: gateway alert cleared'
           runbook_url: /runbooks/GatewayDown
           summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
-        expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="GatewayDown"}and gjallarhorn:alert:lasted
           >= 180
         labels:
           alert_group: ""
@@ -1180,7 +1180,7 @@ spec:
           runbook_url: /runbooks/InternetDown
           summary: 'home: no internet, nothing outside of the house answers. Check the modem,
             then call the provider'
-        expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="InternetDown"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1200,8 +1200,8 @@ spec:
           runbook_url: /runbooks/DnsDown
           summary: 'home: names are not resolved, the internet itself works. Restart the
             DNS server (gateway, Pi-hole)'
-        expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted
-          >= 180
+        expr: gjallarhorn:alert:value{alertname="DnsDown"}and gjallarhorn:alert:lasted >=
+          180
         labels:
           alert_group: ""
           alert_id: ""
@@ -1219,7 +1219,7 @@ spec:
           runbook_url: /runbooks/WebsiteDown
           summary: '{{$labels.target}}: website does not work, internet and DNS do. Check
             its pod and the ingress'
-        expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1239,7 +1239,7 @@ spec:
           summary: |-
             {{$labels.target}}: certificate
             {{- if le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
-        expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1261,7 +1261,7 @@ spec:
           summary: |-
             {{$faults:=query (printf `group by(node,reason)(quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q}>=0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="KubernetesDown"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1283,7 +1283,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: Kubernetes {{if query (printf `changes(max(quorum_api_server_ready{cluster=%q,node=%q})[15m:30s])>=5` $labels.cluster $labels.node)}}keeps crashing{{else -}}
             {{with query (printf `group by(reason)(quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run{{else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}}{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
-        expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ApiServerDown"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1304,7 +1304,7 @@ spec:
           runbook_url: /runbooks/NodeNotReady
           summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
             not run. Check kubelite and containerd there'
-        expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="NodeNotReady"}and gjallarhorn:alert:lasted
           >= 720
         labels:
           alert_group: ""
@@ -1322,7 +1322,7 @@ spec:
           runbook_url: /runbooks/KubeNodeDrained
           summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
             Run kubectl uncordon {{$labels.instance}}'
-        expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted
           >= 720
         labels:
           alert_group: ""
@@ -1344,7 +1344,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: upgrade is unfinished
             {{- with query (printf `max by(node)(quorum_kubernetes_minor_version{cluster=%q}<on(job,instance)group_left()max by(job,instance)(quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
-        expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"}and gjallarhorn:alert:lasted
           >= 86400
         labels:
           alert_group: ""
@@ -1365,7 +1365,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by(node)(quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q}==0)` $labels.cluster)|sortByLabel "node" -}}
             1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
-        expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1386,9 +1386,9 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
           runbook_url: /runbooks/NodeListMismatch
           summary: |-
-            {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
+            {{$why:=""}}{{range query (printf `group by(reason)(quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why =.Labels.reason}}{{end -}}
             {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="NodeListMismatch"}and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -1411,7 +1411,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: {{$labels.node}} {{if query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node) -}}
             is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
-        expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"}and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -1433,7 +1433,7 @@ spec:
           summary: |-
             {{$known:=query (printf `node_conformity_swap_device_info{instance=%q}==1` $labels.instance)|sortByLabel "device" -}}
             {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d])==1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
-        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1455,7 +1455,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}==0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}==0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
             {{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1475,7 +1475,7 @@ spec:
           runbook_url: /runbooks/NodeMemoryCgroupOff
           summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
             limit memory. Add cgroup_enable=memory'
-        expr: gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1517,7 +1517,7 @@ spec:
           summary: |-
             {{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
             {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"}and on(job,instance)rpi_throttle_active==1)[5m:5s])or rpi_clock_measured_hertz{instance=%q,clock="arm"})/1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})/1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])==1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiThrottled"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="PiThrottled"}and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -1539,7 +1539,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q}==1` $labels.instance)}}Fan is not spinning
             {{- else if query (printf `rpi_fan_duty_ratio{instance=%q}>0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiTooHot"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="PiTooHot"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1575,8 +1575,8 @@ spec:
           runbook_url: /runbooks/PrometheusNotStoring
           summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data,
             it stops storing next. Check its disk with df -h'
-        expr: gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}
-          and gjallarhorn:alert:lasted >= 900
+        expr: gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}and
+          gjallarhorn:alert:lasted >= 900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1598,7 +1598,7 @@ spec:
           runbook_url: /runbooks/AlertmanagerNotSending
           summary: '{{stripPort $labels.instance}}: Alertmanager cannot send by {{$labels.integration}},
             alerts may not reach you. Read its log'
-        expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1622,7 +1622,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster of its own. Let it join, or give its cluster another name
             {{- else}}{{$value}} clusters have this name, one hides the faults of another. Give each its own{{end}}
-        expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SeparateCluster"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1644,7 +1644,7 @@ spec:
           summary: |-
             {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
             {{$causes:=query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q}unless on(job,instance)(quorum_margin>=0 and on(job,instance)quorum_leader_confirmed==1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="QuorumLost"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1666,7 +1666,7 @@ spec:
           summary: |-
             {{$nodes:=query (printf `group by(node)(quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
-        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1694,7 +1694,7 @@ spec:
           summary: |-
             {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
             {{$full:=query (printf `max by(instance)(quorum_store_writable{cluster=%q})==0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1717,7 +1717,7 @@ spec:
           summary: |-
             {{$why:=query (printf `count by(reason)(quorum_ha_reason{cluster=%q,reason!="ok"}==1)` $labels.cluster)|sortByLabel "reason" -}}
             {{$members:=query (printf `max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))+(max(sum by(instance)(max by(instance,role)(quorum_members{cluster=%q})))<3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by(node)(last_over_time(quorum_worker_info{cluster=%q}[1d])unless on(cluster,node)quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HaNotEnabled"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1743,7 +1743,7 @@ spec:
           summary: |-
             {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q}==1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
-        expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HaStatusLies"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1771,7 +1771,7 @@ spec:
           summary: |-
             {{$down:=query (printf `max by(node)(quorum_peer_up{cluster=%q})==0 and on(node)quorum_member_info{cluster=%q,role="voter"}==1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1,sum by(reason)(increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m]))>0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
-        expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="VoterDown"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1796,7 +1796,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: member {{$labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
             is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
-        expr: gjallarhorn:alert:value{alertname="GhostMember"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="GhostMember"}and gjallarhorn:alert:lasted
           >= 720
         labels:
           alert_group: ""
@@ -1820,7 +1820,7 @@ spec:
           summary: |-
             {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+30*86400` $labels.cluster $labels.file) -}}
             {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
-        expr: gjallarhorn:alert:value{alertname="CertExpiring"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="CertExpiring"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1843,7 +1843,7 @@ spec:
           summary: |-
             {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end -}}
             , it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
-        expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="VoterLagging"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1870,7 +1870,7 @@ spec:
           summary: |-
             {{$behind:=query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="StoreFrozen"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1895,8 +1895,8 @@ spec:
           summary: |-
             {{if $labels.instance -}}
             {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"} and
-          gjallarhorn:alert:lasted >= 600
+        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}and gjallarhorn:alert:lasted
+          >= 600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1920,7 +1920,7 @@ spec:
           summary: |-
             {{if $labels.instance -}}
             {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1943,7 +1943,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}: {{if $value}}ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
             {{- else}}answers without ZFS, its pools are not monitored. Is another machine at its address?{{end}}
-        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}and gjallarhorn:alert:lasted
           >= 240
         labels:
           alert_group: ""
@@ -1966,7 +1966,7 @@ spec:
           runbook_url: /runbooks/RoleMissing
           summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}}
             role any more. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}and gjallarhorn:alert:lasted
           >= 240
         labels:
           alert_group: ""
@@ -1985,7 +1985,7 @@ spec:
           runbook_url: /runbooks/HostnameChanged
           summary: '{{stripPort $labels.instance}}: a machine called {{$labels.nodename}}
             answers at its address now. Check that address'
-        expr: gjallarhorn:alert:value{alertname="HostnameChanged"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="HostnameChanged"}and gjallarhorn:alert:lasted
           >= 1200
         labels:
           alert_group: ""
@@ -2006,7 +2006,7 @@ spec:
           runbook_url: /runbooks/SourceBlocked
           summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration
             $value}}, a disk may be dead. Check dmesg -T'
-        expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and
+        expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}and
           gjallarhorn:alert:lasted >= 60
         labels:
           alert_group: ""
@@ -2028,8 +2028,8 @@ spec:
           summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}}
             has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg
             -T'
-        expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and
-          gjallarhorn:alert:lasted >= 60
+        expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}and gjallarhorn:alert:lasted
+          >= 60
         labels:
           alert_group: ""
           alert_id: ""
@@ -2049,9 +2049,9 @@ spec:
             data alert cleared'
           runbook_url: /runbooks/SourceStale
           summary: |-
-            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
+            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by(state)(gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}==1)` $labels.instance $labels.role $labels.source)}} ({{with .|sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
             . Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
-        expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SourceStale"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2074,7 +2074,7 @@ spec:
           runbook_url: /runbooks/SourceLost
           summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}}
             {{$labels.source}} died. Check dmesg -T, then restart the exporter'
-        expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SourceLost"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2098,7 +2098,7 @@ spec:
             series left out, alerts may be missing. Run {{ if eq $labels.role "quorum" }}curl
             localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{
             end }}'
-        expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -2120,7 +2120,7 @@ spec:
           runbook_url: /runbooks/RulesFailing
           summary: '{{stripPort $labels.instance}}: rules in {{reReplaceAll "^.*;" "" $labels.rule_group}}
             fail, alerts may be missing. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RulesFailing"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2164,7 +2164,7 @@ spec:
           runbook_url: /runbooks/RouterDown
           summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert
             is delivered. Start gjallarhorn-router'
-        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2184,7 +2184,7 @@ spec:
           runbook_url: /runbooks/RouterDown
           summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
             the PodMonitor'
-        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2207,7 +2207,7 @@ spec:
           runbook_url: /runbooks/RouterOldestUndelivered
           summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has
             been waiting for {{humanizeDuration $value}}. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2230,7 +2230,7 @@ spec:
           runbook_url: /runbooks/RouterTargetDown
           summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages.
             Check its webhook address or password'
-        expr: gjallarhorn:alert:value{alertname="RouterTargetDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RouterTargetDown"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2250,7 +2250,7 @@ spec:
           runbook_url: /runbooks/RouterJournalDown
           summary: '{{stripPort $labels.instance}}: alert router cannot write to disk, a
             restart would lose alerts. Check df -h and dmesg'
-        expr: gjallarhorn:alert:value{alertname="RouterJournalDown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="RouterJournalDown"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2557,17 +2557,17 @@ spec:
         record: gjallarhorn:term:percent_of_quota
       - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]))
         record: gjallarhorn:term:low_0
-      - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset
+      - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset
           4d))
         record: gjallarhorn:term:low_4
       - expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0+on(job,pool)group_left()max
           by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance)up)
         record: gjallarhorn:term:low_before
       - expr: |-
-          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d))-gjallarhorn:term:low_0,"day","0","","")
-          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
-          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
-          or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
+          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d))-gjallarhorn:term:low_0,"day","0","","")
+          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 1d)),"day","1","","")
+          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 2d)),"day","2","","")
+          or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]offset 3d)),"day","3","","")
         record: gjallarhorn:term:growth
       - expr: label_join((gjallarhorn:term:percent_of_quota>=90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk
           by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or
@@ -2761,8 +2761,8 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
-          or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}offset 2m==1))
+          or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolUnavailable
@@ -2937,7 +2937,7 @@ spec:
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"}offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
@@ -2961,22 +2961,22 @@ spec:
       - alert: BackupOverdue
         annotations:
           action: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item) -}}
             See what is known: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
           condition: backup_deadline_timestamp_seconds < time()
           description: |-
-            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item) -}}
+            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind =.Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}overdue backup alert cleared'
           runbook_url: /runbooks/BackupOverdue
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
+        expr: gjallarhorn:alert:value{alertname="BackupOverdue"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -2985,8 +2985,8 @@ spec:
       - alert: BackupNeverSucceeded
         annotations:
           action: |-
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
-            {{if eq $kind "zfs"}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
+            {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
+            Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
           condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds
             < time()
           description: This backup is in the exporter's configuration, and not one good
@@ -2994,13 +2994,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}missing backup alert cleared'
           runbook_url: /runbooks/BackupNeverSucceeded
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}{{$labels.target}}: {{if eq $kind "zfs"}}no snapshot{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}no snapshot{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
+        expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3017,12 +3017,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}empty backup alert cleared'
           runbook_url: /runbooks/BackupEmpty
           summary: |-
             {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item) -}}
-            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h])>0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value|humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
         labels:
           alert_group: ""
@@ -3033,18 +3033,18 @@ spec:
           action: Read the log of the backup job for the first error, and start it again.
           condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
+            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result =.Labels.result}}{{end -}}
             {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}incomplete backup alert cleared'
           runbook_url: /runbooks/BackupIncomplete
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result =.Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+        expr: gjallarhorn:alert:value{alertname="BackupIncomplete"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3064,11 +3064,11 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}shrunken backup alert cleared'
           runbook_url: /runbooks/BackupShrunk
           summary: '{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll
-            "^(.{28}).{3,}$" "$1…" .}}{{end}} has {{if lt $value 1.0}}under 1{{else}}only
+            "(.{28}).{3,}" "$1…" .}}{{end}} has {{if lt $value 1.0}}under 1{{else}}only
             {{$value}}{{end}} % of what is usual. Is something not mounted?'
         expr: gjallarhorn:alert:value{alertname="BackupShrunk"}
         labels:
@@ -3078,21 +3078,21 @@ spec:
       - alert: BackupPartMissing
         annotations:
           action: |-
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
-            {{if eq $kind "velero"}}See why it was skipped: `velero backup describe NAME --details`.{{else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
+            {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}}See why it was skipped: `velero backup describe NAME --details`.
+            {{- else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
           condition: backup_part_state{state=~"missing|empty"} == 1
           description: |-
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
-            The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.{{if eq $kind "velero"}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
+            The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
+            {{- if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="velero"}[1h])` $labels.instance $labels.target)}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part}},
+          over: '{{$labels.target}}: {{reReplaceAll ".{3,}(.{28})" "…$1" $labels.part}},
             missing part alert cleared'
           runbook_url: /runbooks/BackupPartMissing
           summary: |-
-            {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
-            {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
+            {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"}==1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state =.Labels.state}}{{end -}}
+            {{$labels.target}}: part {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}}, it had data before
         expr: gjallarhorn:alert:value{alertname="BackupPartMissing"}
         labels:
           alert_group: ""
@@ -3131,9 +3131,9 @@ spec:
           runbook_url: /runbooks/BackupDamaged
           summary: |-
             {{$labels.target}}: {{with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part" -}}
-            backup of {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}
-          and gjallarhorn:alert:lasted >= 1800
+            backup of {{reReplaceAll ".{3,}(.{28})" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}} is DAMAGED, it may not restore{{else}}{{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored{{else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check{{end}}
+        expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and
+          gjallarhorn:alert:lasted >= 1800
         labels:
           alert_group: ""
           alert_id: ""
@@ -3151,7 +3151,7 @@ spec:
           runbook_url: /runbooks/BackupNotReadBack
           summary: '{{$labels.target}}: not read back for days, so damage goes unnoticed.
             Run curl localhost:19134/explain/backup'
-        expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupNotReadBack"}and gjallarhorn:alert:lasted
           >= 259200
         labels:
           alert_group: ""
@@ -3168,13 +3168,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}removed schedule alert cleared'
           runbook_url: /runbooks/BackupScheduleRemoved
           summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll
-            "^(.{28}).{3,}$" "$1…" .}} {{end}}was removed, it makes no more backups. Was
-            that you?'
-        expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted
+            "(.{28}).{3,}" "$1…" .}} {{end}}was removed, it makes no more backups. Was that
+            you?'
+        expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3183,7 +3183,7 @@ spec:
       - alert: BackupPaused
         annotations:
           action: |-
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
+            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind =.Labels.kind}}{{end -}}
             Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
           condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job,
             instance, target, item) backup_paused == 1
@@ -3192,12 +3192,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}paused backup alert cleared'
           runbook_url: /runbooks/BackupPaused
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
         expr: gjallarhorn:alert:value{alertname="BackupPaused"}
         labels:
           alert_group: ""
@@ -3213,12 +3213,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}forgotten backup alert cleared'
           runbook_url: /runbooks/BackupForgotten
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupForgotten"}
         labels:
           alert_group: ""
@@ -3236,12 +3236,12 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
           summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll
-            "^(.{28}).{3,}$" "$1…" .}}{{end}} are GONE. Who deleted them?'
-        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted
+            "(.{28}).{3,}" "$1…" .}}{{end}} are GONE. Who deleted them?'
+        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3258,13 +3258,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
+          over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "(.{28}).{3,}"
             "$1…" .}}, {{end}}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted
+            {{define "span"}}{{query (printf `floor(vector(%f)/60<120 or vector(%f)/3600<72 or vector(%f)/86400)` . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "(.{28}).{3,}" "$1…" .}}{{end}} was deleted{{with query (printf `time()-(last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])>0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
+        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3284,9 +3284,9 @@ spec:
           over: '{{$labels.target}}: unreadable backups alert cleared'
           runbook_url: /runbooks/BackupUnreadable
           summary: |-
-            {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
+            {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}==1` $labels.instance $labels.item)}}{{$state =.Labels.state}}{{end -}}
             {{$labels.target}}: cannot see its backups ({{$state}}). Run curl localhost:19134/explain/backup on {{stripPort $labels.instance}}
-        expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupUnreadable"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3308,7 +3308,7 @@ spec:
           runbook_url: /runbooks/BackupsLeftOut
           summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}}
             {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run curl localhost:19134/explain/backup'
-        expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3327,7 +3327,7 @@ spec:
           runbook_url: /runbooks/BackupStoreUnavailable
           summary: '{{$labels.target}}: Velero cannot use its storage {{$labels.store}},
             the next backup will fail. Is the server up?'
-        expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3344,13 +3344,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
+          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})"
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupDataDropped
           summary: |-
-            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
+            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
             {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupDataDropped"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3367,13 +3367,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
+          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})"
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupMissing
           summary: |-
-            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
+            {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
             {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is partial or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupMissing"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3388,13 +3388,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopyExpiring",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
+          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})"
             "$1…$2" $labels.data}}, expiry alert cleared'
           runbook_url: /runbooks/BackupCopyExpiring
           summary: '{{stripPort $labels.instance}}: last copy of {{$labels.type}} {{reReplaceAll
-            "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within
+            "(.{12}).{3,}(.{24})" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within
             2{{else}}in {{$value}}{{end}} days. Back it up'
-        expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3411,10 +3411,10 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
+          over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})"
             "$1…$2" $labels.data}}, new claim alert cleared'
           runbook_url: /runbooks/BackupClaimRecreated
-          summary: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
+          summary: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "(.{12}).{3,}(.{24})"
             "$1…$2" $labels.data}} was created anew with far less data. Restore it?'
         expr: gjallarhorn:alert:value{alertname="BackupClaimRecreated"}
         labels:
@@ -3435,7 +3435,7 @@ spec:
           runbook_url: /runbooks/BackupPoolUnknown
           summary: '{{$labels.target}}: its backups may be on the same disks as the data.
             Set its pool'
-        expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3459,7 +3459,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}: cannot list {{$labels.source}} ({{$labels.state}}), so missing backups go unnoticed
             {{- if and (eq $labels.source "claims") (eq $labels.state "denied")}}. Update its RBAC{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3484,7 +3484,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
             {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}} {{if ge $value 100.0}}has used up its quota, writes fail{{else}}is at {{$value}} % of its quota{{end}}. {{if $labels.persistentvolumeclaim}}Make it larger{{else}}Free space or raise it{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3494,7 +3494,7 @@ spec:
         annotations:
           action: |-
             Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-            {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+            {{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"})
             > 0 and on (job, instance, pool) zfs_pool_expected
           description: Encrypted data on {{$labels.pool}} could be used before the last
@@ -3508,8 +3508,8 @@ spec:
           runbook_url: /runbooks/ZfsDatasetLocked
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
-        expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted
+            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
+        expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3531,8 +3531,8 @@ spec:
           runbook_url: /runbooks/ZfsDatasetUnmounted
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted
+            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (.|sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
+        expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3554,7 +3554,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolReadOnly
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is imported read-only,
             all writes and snapshots fail'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3578,7 +3578,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1,sum by(dataset)(delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d]))>0)` $labels.instance $labels.pool) -}}
             {{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3601,7 +3601,7 @@ spec:
           runbook_url: /runbooks/SmartDiskFailing
           summary: |-
             {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}
-            {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (. | sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+            {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
         expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
         labels:
           alert_group: ""
@@ -3645,7 +3645,7 @@ spec:
           runbook_url: /runbooks/SmartErrorsOld
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it'
-        expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"}and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -3712,7 +3712,7 @@ spec:
           runbook_url: /runbooks/SmartDiskHot
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust'
-        expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SmartDiskHot"}and gjallarhorn:alert:lasted
           >= 1500
         labels:
           alert_group: ""
@@ -3735,7 +3735,7 @@ spec:
           runbook_url: /runbooks/SmartReadingOld
           summary: '{{stripPort $labels.instance}}: no SMART data of disk ({{$labels.name}})
             for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart'
-        expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="SmartReadingOld"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3744,7 +3744,7 @@ spec:
       - alert: ZfsDiskLagging
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             Check the cable of the disk ({{$labels.name}}), and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
@@ -3757,7 +3757,7 @@ spec:
           runbook_url: /runbooks/ZfsDiskLagging
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}}
             is {{printf "%.0f" $value}} times slower than its neighbours'
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskLagging"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsDiskLagging"}and gjallarhorn:alert:lasted
           >= 3000
         labels:
           alert_group: ""
@@ -3823,7 +3823,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolStalled
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not responding,
             write stuck for {{humanizeDuration $value}}. Check cable and controller'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"}and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -3845,7 +3845,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not imported,
             its data is unavailable. Run zpool import {{reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool}}'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3911,7 +3911,7 @@ spec:
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"}and gjallarhorn:alert:lasted
           >= 15
         labels:
           alert_group: ""
@@ -3965,23 +3965,23 @@ spec:
       - alert: ZfsDeviceErrors
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
           runbook_url: /runbooks/ZfsDeviceErrors
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"}and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -3990,23 +3990,23 @@ spec:
       - alert: ZfsDiskSlow
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
           runbook_url: /runbooks/ZfsDiskSlow
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"}and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -4015,23 +4015,23 @@ spec:
       - alert: ZfsSpareFailed
         annotations:
           action: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
           runbook_url: /runbooks/ZfsSpareFailed
           summary: |-
-            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
-        expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -4052,7 +4052,7 @@ spec:
           runbook_url: /runbooks/ZfsResilverStalled
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered
             anything for 3 hours. Check dmesg -T'
-        expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"}and gjallarhorn:alert:lasted
           >= 10800
         labels:
           alert_group: ""
@@ -4074,7 +4074,7 @@ spec:
           runbook_url: /runbooks/ZfsScrubOverdue
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
             {{$value}} days. Run zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
-        expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -4094,7 +4094,7 @@ spec:
           runbook_url: /runbooks/ZfsPoolCapacity
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}}
             % full. Delete old snapshots or add disks'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -4116,7 +4116,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}}
             % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. Delete
             old snapshots now'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""

@@ -5,7 +5,7 @@ use super::*;
 /// Runs the line of the manual with folders of the test, and returns what the exporter says then.
 fn verify(folder: &Path) -> Result<String> {
     let manual = fs::read_to_string(checkout().join("docs/backup/read-back.md"))?;
-    let line = manual.lines().find(|line| line.contains("--event verify"));
+    let line = manual.lines().find(|line| line.contains("/rsync-verify "));
     let (_, command) = line
         .and_then(|line| line.split_once("root  "))
         .context("the line")?;

@@ -14,9 +14,9 @@ const APP: &str = "---
  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: app, namespace: NAME, annotations: {backup.velero.io/backup-volumes: data}}, spec: {
- terminationGracePeriodSeconds: 1,
+ terminationGracePeriodSeconds: 1, securityContext: {runAsUser: 65534, fsGroup: 65534},
  containers: [{name: app, image: 'localhost/velero:1', volumeMounts: [{name: data, mountPath: /data}],
-   command: [sh, -c, '[ -s /data/file ] || head -c 2000000 /dev/urandom >/data/file; exec sleep 9999']}],
+   command: [sh, -ec, '[ -s /data/file ] || head -c 2000000 /dev/urandom >/data/file; exec sleep 9999']}],
  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}
 ";
 
@@ -122,7 +122,24 @@ fn exactly_the_claims_of_damaged_repositories_are_named() -> Result<()> {
     )?;
     cluster.install_verification("wrong", 100)?;
     assert_eq!(cluster.verify()?, damaged);
-    cluster.shows(&["state=failed}", "data=three/data,state=covered"])
+    cluster.shows(&["state=failed}", "data=three/data,state=covered"])?;
+    cluster.install_verification("cloud-credentials", 100)?;
+    repair(&cluster)
+}
+
+/// The steps of the runbook of BackupDamaged.
+fn repair(cluster: &Cluster) -> Result<()> {
+    cluster.in_store(
+        r#"for namespace in one two; do
+             mc rm --recursive --force minio/velero/kopia/$namespace/
+             kubectl -n velero delete backuprepositories --selector velero.io/volume-namespace=$namespace
+             kubectl -n velero get podvolumebackups -o "jsonpath={.items[?(@.spec.pod.namespace==\"$namespace\")].metadata.name}" |
+               xargs kubectl -n velero delete podvolumebackups
+           done
+           velero backup create friday --from-schedule apps --wait"#,
+    )?;
+    assert_eq!(cluster.verify()?, BTreeSet::new());
+    cluster.shows(&["backup_damaged{target=t} 0", "data=one/data,state=covered"])
 }
 
 /// Velero makes and deletes Backups with new data meanwhile.

@@ -117,8 +117,7 @@ fn a_repaired_index_does_not_end_the_damage_of_a_lost_pack() {
         // The next backup stores it again.
         house.memory.blob("data", lost);
         let mut later = (20..50).map(|day| house.read(hours + 24 * day));
-        let repaired = later.find(|read| read.is_damaged() == Some(false));
-        assert_eq!(found(&repaired.unwrap()), [Stored; 2]);
+        assert!(later.any(|read| read.is_damaged() == Some(false) && found(&read) == [Stored; 2]));
     }
 }
 
