@@ -143,6 +143,13 @@ impl Home {
         Ok(())
     }
 
+    /// All but the weekly report, which `setup` turns on.
+    fn messages(&self) -> Vec<Message> {
+        let mut messages = self.discord.messages();
+        messages.retain(|one| !one.content().contains("Weekly report"));
+        messages
+    }
+
     fn tests_that_rang(&self) -> usize {
         let is_test = |message: &Message| {
             message.rang() && message.first_content().starts_with("🔴 pi-1: test alert")

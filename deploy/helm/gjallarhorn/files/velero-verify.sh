@@ -7,8 +7,8 @@ secrets=/etc/gjallarhorn/secrets
 export KOPIA_CHECK_FOR_UPDATES=false KOPIA_PERSIST_CREDENTIALS_ON_CONNECT=false KOPIA_USE_KEYRING=false
 export KOPIA_CONFIG_PATH="$HOME/kopia/config" KOPIA_CACHE_DIRECTORY="$HOME/kopia/cache" KOPIA_LOG_DIR="$HOME/kopia/logs"
 # What kopia says about stored data. Any other error may be one of the network.
-damage='missing blob|BLOB not found|(content|object) not found|invalid checksum|decrypt|authentication failed|invalid length|invalid offset'
-damage="$damage|requested snapshot IDs|repository not initialized|invalid repository password|invalid format blob|range is not satisfiable"
+damage='missing blob|BLOB not found|(content|object) not found|invalid checksum|decrypt|authentication failed|invalid blob offset or length'
+damage="$damage|requested snapshot IDs|repository not initialized|invalid repository password|invalid format blob"
 
 # The snapshots that Velero would restore. Without their ids, kopia would not miss one that is gone.
 snapshots() {

@@ -126,6 +126,8 @@ mod tests {
             job
         };
         let items = Vec::from_iter(shipped.split("\n---\n").map(cronjob));
+        let verification: cronjobs::Work = serde_json::from_value(items[1].clone()).unwrap();
+        assert!(!verification.is_backup());
         let list = serde_json::json!({"items": items}).to_string();
         let server = ApiServer::with(&[("/cronjobs", &list), ("/jobs", r#"{"items": []}"#)]);
         let folder = tempfile::tempdir().unwrap();

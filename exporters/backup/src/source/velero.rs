@@ -47,8 +47,8 @@ const DATA_UPLOADS: Resource = Resource {
     ..SCHEDULES
 };
 
-const NO_REPOSITORIES: &str = "The exporter may not list BackupRepositories, so it does not see which are \
-                               damaged. Apply the new `backup-rbac.yaml`, or upgrade the chart.";
+const NO_REPOSITORIES: &str = "Damaged repositories are not seen. Apply the new `backup-rbac.yaml`, upgrade the \
+                               chart, or allow it: apiGroups: [velero.io], resources: [backuprepositories], verbs: [list]";
 
 /// The key `velero` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]

@@ -53,6 +53,7 @@ const EXCUSED: &[(&str, &str, &str)] = &[
         "count(backup_data_state",
         "its host has no claims or datasets; in `shown` it has",
     ),
+    ("gjallarhorn-backup", "backup_data_read_back", "the same"),
     (
         "gjallarhorn-backup",
         "by (instance, type, data, reason)",

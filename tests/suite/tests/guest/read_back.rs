@@ -115,7 +115,7 @@ fn the_restic_job_of_the_cluster_covers_every_claim_on_the_pool() -> Result<()> 
     guest.wait(&guest.spawn(&["sh", "-ec", &pod])?, 10 * TIMEOUT)?;
     assert!(!guest.shell("zfs list -t all")?.contains("@restic"));
     let restored = guest.shell(
-        "restic -q -r /usb/restic -p /etc/password restore latest --target /run/restored
+        "restic -q -r /usb/restic -p /etc/password restore latest --target /run/restored >/dev/null
          cd /run/restored && grep -r . tank | sort",
     )?;
     assert_eq!(

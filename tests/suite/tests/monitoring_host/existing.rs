@@ -217,7 +217,7 @@ fn each_shape(suite: &str) -> Result<()> {
         ensure!(
             home.tests_that_rang() == number + 1,
             "{:#?}",
-            home.discord.messages()
+            home.messages()
         );
         ensure!(
             shape.their_alerts()? == shape.alerts,
@@ -271,7 +271,7 @@ fn each_shape(suite: &str) -> Result<()> {
         shape.is_as_before()?;
         ensure!(shape.their_alerts()? == shape.alerts);
     }
-    let messages = home.discord.messages();
+    let messages = home.messages();
     ensure!(
         messages
             .iter()

@@ -184,11 +184,7 @@ fn follow_the_readme(suite: &str) -> Result<Home> {
         !screen.contains(&home.discord.token()),
         "the secret was shown"
     );
-    ensure!(
-        home.tests_that_rang() == 1,
-        "{:#?}",
-        home.discord.messages()
-    );
+    ensure!(home.tests_that_rang() == 1, "{:#?}", home.messages());
 
     buttons_and_wall_work(&home)?;
     // Its end is part of the test, and is sent before `setup` ends.
@@ -202,8 +198,7 @@ fn follow_the_readme(suite: &str) -> Result<Home> {
 fn stays_quiet(home: &Home) -> Result<()> {
     // A container has the clock of the machine that runs the test.
     let messages = || {
-        home.discord
-            .messages()
+        home.messages()
             .into_iter()
             .filter(|one| !one.content().contains("clock is not synchronised"))
     };
@@ -285,7 +280,7 @@ fn buttons_and_wall_work(home: &Home) -> Result<()> {
         ))
     };
     let router = format!("http://{NETWORK}.2:19193");
-    let first = home.discord.messages()[0].versions[0].body.to_string();
+    let first = home.messages()[0].versions[0].body.to_string();
     println!("{first}");
     ensure!(
         first.contains("I'm on it") && first.contains("Silence"),
@@ -336,7 +331,7 @@ fn hosts_are_removed_and_added(home: &Home) -> Result<()> {
     )?;
     home.until(SCRAPED, |up| up.matches("=> 1").count() == 4)?;
     ensure!(
-        theirs()? == before && home.discord.messages().len() == 2,
+        theirs()? == before && home.messages().len() == 2,
         "more than the list of hosts has changed"
     );
     Ok(())

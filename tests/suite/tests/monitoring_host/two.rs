@@ -70,8 +70,7 @@ fn a_pair(suite: &str) -> Result<()> {
     has_two_members(&home)?;
     let is_second_test = |content: &str| content.starts_with("🔴 pi-2: test alert");
     home.until("true", |_| {
-        home.discord
-            .messages()
+        home.messages()
             .iter()
             .any(|message| is_second_test(message.first_content()))
     })?;
@@ -85,11 +84,7 @@ fn a_pair(suite: &str) -> Result<()> {
     // An Alertmanager that was just restarted gets the Watchdog only when Prometheus repeats it.
     println!("{}", home.until("gjallarhorn-router check", is_good)?);
     println!("{}", second.shell("gjallarhorn-router check")?);
-    ensure!(
-        home.discord.messages().len() == 4,
-        "{:#?}",
-        home.discord.messages()
-    );
+    ensure!(home.messages().len() == 4, "{:#?}", home.messages());
     ensure!(
         of_second.messages().is_empty(),
         "{:#?}",

@@ -63,9 +63,14 @@ pub struct Name {
 }
 
 impl Work {
-    /// Whether its name says so, or one of its containers runs a program that makes backups.
+    /// Whether its name says so, or one of its containers runs a program that makes backups. One
+    /// that only verifies them makes none.
     #[must_use]
     pub fn is_backup(&self) -> bool {
+        let mut labels = self.metadata.labels.keys();
+        if labels.any(|label| label.starts_with("gjallarhorn/verifies")) {
+            return false;
+        }
         self.metadata.name.contains("backup") || backup_program::is_named_in(&self.spec.to_string())
     }
 

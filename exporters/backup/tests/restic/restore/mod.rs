@@ -116,10 +116,12 @@ impl House {
     }
 
     /// The contents of the files that a restore brings back.
-    fn restore(&self, suite: &str, address: &str) -> BTreeSet<Vec<u8>> {
+    fn restore(&self, suite: &str, address: &str, includes: &str) -> BTreeSet<Vec<u8>> {
         let files = self.shell(&format!(
             "set -a && . ./keys && mkdir restored
-             \"$restic\" {suite} -r {address} --no-cache --no-lock restore latest --target restored >&2 || true
+             for include in {includes}; do
+               \"$restic\" {suite} -r {address} --no-cache --no-lock restore latest --target restored $include >&2 || true
+             done
              find restored -type f -print0"
         ));
         files
@@ -168,9 +170,10 @@ fn compare(seeds: Range<u64>, minio: Option<&Minio>) {
         let (page, is_limited) = house.page(&exporter, &api.url, &address);
         // Restic asks for a damaged file again and again for minutes, except 0.18 in a folder.
         let restored = if damage.is_some() {
-            house.restore(NEW, "r")
+            // It restores no file at all if one lacks a chunk, so each claim is asked for alone.
+            house.restore(NEW, "r", "--include=pvc-{0..5}")
         } else {
-            house.restore(suite, &address)
+            house.restore(suite, &address, "''")
         };
         assert!(
             damage.is_some() || is_limited || page.contains("backup_damaged{target=\"r\"} 0"),

@@ -171,6 +171,8 @@ fn each_kind_of_damage(cluster: &Cluster) -> Result<()> {
     ] {
         cluster.in_store(damage)?;
         assert_eq!(cluster.verify()?, ["three".to_owned()].into(), "{damage}");
+        // The damage of the last case would stay if kopia's words were not known.
+        cluster.shows(&["state=done}"])?;
         cluster.in_store(r#"mc cp --recursive "$work/intact/" minio/velero/kopia/three/"#)?;
     }
     assert_eq!(cluster.verify()?, BTreeSet::new());
