@@ -35,10 +35,10 @@ impl Share {
         shares
     }
 
-    /// `9 of 12 read back in 35 days`.
+    /// `9 of 12 read back`.
     pub(crate) fn count(&self) -> String {
         let all = self.read + self.unread.len();
-        format!("{} of {all} read back in 35 days", self.read)
+        format!("{} of {all} read back", self.read)
     }
 
     /// `not home/photos, tank/vms and 1 more`, with at most so many names.

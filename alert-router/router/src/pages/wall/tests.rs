@@ -239,7 +239,7 @@ fn the_coverage_counts_what_was_read_back_and_names_the_rest() {
     }
     let view = view(Vec::new(), tiles(&responses).0);
     let page = render_with(view, details(&responses), &Default::default());
-    assert!(page.contains("1 of 3 read back in 35 days"), "{page}");
+    assert!(page.contains("1 of 3 read back"), "{page}");
     assert!(page.contains("not home/&#60;b&#62; and 1 more"), "{page}");
 }
 

@@ -166,8 +166,8 @@ async fn backups(api: &Api) -> Result<Vec<String>, String> {
 /// `odin: 9 of 11 read back in 35 days, not home/photos, tank/vms`.
 async fn shares(api: &Api) -> Result<Vec<String>, String> {
     let line = |(host, share): (String, Share)| match share.others(5) {
-        Some(others) => format!("{host}: {}, {others}", share.count()),
-        None => format!("{host}: {}", share.count()),
+        Some(others) => format!("{host}: {} in 35 days, {others}", share.count()),
+        None => format!("{host}: {} in 35 days", share.count()),
     };
     let shares = Share::of(&query(api, read_back::QUERY).await?);
     Ok(shares.into_iter().map(line).collect())

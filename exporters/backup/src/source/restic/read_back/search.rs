@@ -77,9 +77,14 @@ impl<'a> Search<'a> {
             if !search.take_over(&folder.wanted.key, &mut start) {
                 continue;
             }
-            let mut found = Found::Link;
+            let mut found = Found::Other(Presence::Missing);
             for path in &folder.spellings {
-                if matches!(found, Found::Link | Found::Other(Presence::Missing)) {
+                // Another spelling may lead to where a link points. Another namesake does not.
+                let is_open = match found {
+                    Found::Link => !folder.is_namesake,
+                    other => other == Found::Other(Presence::Missing),
+                };
+                if is_open {
                     found = find(path)?;
                 }
             }
@@ -172,8 +177,8 @@ fn walk_through<'a>(folder: &Folder<'_>, found: Found, start: &Start<'a>) -> Wal
     if folder.is_namesake {
         // Without a folder of that name, the data may be anywhere in the snapshot.
         let found = match found {
-            Found::Folder(_) => found,
-            _ => Found::Other(Presence::Stored),
+            Found::Other(Presence::Missing) => Found::Other(Presence::Stored),
+            found => found,
         };
         return Walk::new(found, PathBuf::new(), Goal::AnyData);
     }
