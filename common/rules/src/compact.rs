@@ -35,11 +35,14 @@ pub(crate) fn lists(expression: &str) -> String {
                     .iter()
                     .any(|word| expression[at + 1..].starts_with(word))
             };
-            let is_after = NONE_AFTER.iter().any(|word| compact.ends_with(word));
+            // A placeholder such as `<<days>>` stands for a number, and is no comparison.
+            let is_after =
+                NONE_AFTER.iter().any(|word| compact.ends_with(word)) && !compact.ends_with(">>");
+            let precedes_operator = is_before(&NONE_BEFORE) && !is_before(&["<<"]);
             let follows_bracket = compact.ends_with([')', ']'])
                 && expression[at + 1..].starts_with(char::is_alphabetic)
                 || compact.ends_with('}') && is_before(&["and ", "or ", "unless ", "offset "]);
-            if is_after || is_before(&NONE_BEFORE) || follows_bracket {
+            if is_after || precedes_operator || follows_bracket {
                 continue;
             }
         }
@@ -116,6 +119,10 @@ mod tests {
         assert_eq!(
             lists("0 * a{b=\"} or (\"} or (c == 1) and d"),
             "0*a{b=\"} or (\"}or(c==1)and d"
+        );
+        assert_eq!(
+            lists("a > <<x>> or b offset <<y>>m"),
+            "a><<x>> or b offset <<y>>m"
         );
         assert_eq!(
             template("`a > b` {{ query (printf `a > %f` 1.0) }}"),

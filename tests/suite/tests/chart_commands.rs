@@ -53,10 +53,11 @@ fn serve(router: &Router, objects: &[Value]) -> Result<Running> {
         .iter()
         .flat_map(|one| items(&one["spec"]["template"]["spec"]["containers"][0]["env"]))
     {
-        program = program.env(
-            variable["name"].as_str().context("a name")?,
-            variable["value"].as_str().context("a value")?,
-        );
+        let value = match variable["valueFrom"]["fieldRef"]["fieldPath"].as_str() {
+            Some("spec.nodeName") => "pi-1",
+            _ => variable["value"].as_str().context("a value")?,
+        };
+        program = program.env(variable["name"].as_str().context("a name")?, value);
     }
     let mut running = program.start()?;
     running.wait_for_http(&router.url("/-/healthy"), 200, DEFAULT_TIMEOUT)?;

@@ -86,6 +86,7 @@ impl Stage {
         });
         assert_eq!(refused?.status, 503);
         self.told("during")?;
+        self.told("alerts may be missing")?;
         assert_eq!(
             self.router
                 .page()?
@@ -111,7 +112,11 @@ impl Stage {
             .iter()
             .map(|message| message.first_content().to_owned())
             .collect();
-        assert_eq!(lines.len(), 3, "each of the three alerts once: {lines:#?}");
+        assert_eq!(
+            lines.len(),
+            4,
+            "three alerts and the disk, each once: {lines:#?}"
+        );
         assert_eq!(
             (self.peer.tally().refused, self.peer.tally().avoidable),
             (0, 0)

@@ -179,7 +179,9 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
             "{name}"
         );
     }
-    assert!(etc.read("router.yaml")?.ends_with("\nreactions: true\n"));
+    for line in ["\nreactions: true\n", "\nweekly_report: ["] {
+        assert!(etc.read("router.yaml")?.contains(line), "{line}");
+    }
     let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\nlogin: true\n";
     assert!(
         etc.read("router.yaml")?.contains(written),

@@ -12,6 +12,9 @@ use super::*;
 /// How the old router ends: its journal has only a checkpoint, only events, or both.
 pub(super) const ENDINGS: [&str; 3] = ["stopped", "killed", "restarted-and-killed"];
 
+/// In the router's alert about its own disk.
+pub(super) const FULL_DISK: &str = "disk is full";
+
 pub(super) struct Incident {
     release: &'static str,
     pub(super) discord: Peer,
@@ -176,13 +179,13 @@ impl Incident {
         self.router.terminate(DEFAULT_TIMEOUT)?;
 
         let messages = self.discord.messages();
-        let rings: Vec<_> = messages
+        let (about_disk, rings): (Vec<_>, Vec<_>) = messages
             .iter()
             .filter(|message| message.rang())
             .map(Message::first_content)
-            .collect();
+            .partition(|line| line.contains(FULL_DISK));
         ensure!(
-            rings.len() == 5,
+            rings.len() == 5 && about_disk.len() <= 1,
             "four pools and the unreadable webhook ring once each: {rings:#?}"
         );
         let mails = self.mail.mailbox().into_iter().filter(|mail| {
@@ -191,6 +194,12 @@ impl Incident {
                 .is_some_and(|id| mail_ids.contains(&id))
         });
         let threads: Vec<_> = mails
+            .filter(|mail| {
+                !mail
+                    .header("Subject")
+                    .unwrap_or_default()
+                    .contains(FULL_DISK)
+            })
             .map(|mail| mail.header("In-Reply-To").unwrap_or_default())
             .collect();
         ensure!(
@@ -202,9 +211,10 @@ impl Incident {
             .program("history")?
             .args(["--days", "3650"])
             .run(DEFAULT_TIMEOUT)?;
-        let has_all = history.matches("phone: new message\n").count() == 5;
+        let has_all = history.matches("phone: new message\n").count() == 5 + about_disk.len();
+        let is_open = |line: &str| line.contains("still firing") && !line.contains(FULL_DISK);
         ensure!(
-            has_all && history.contains("past") && !history.contains("still firing"),
+            has_all && history.contains("past") && !history.lines().any(is_open),
             "{history}"
         );
         Ok(())

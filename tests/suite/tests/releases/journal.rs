@@ -153,6 +153,7 @@ fn an_upgrade_on_a_full_disk_sends_what_waited_and_loses_nothing() -> Result<()>
         ))?;
         incident.router.start()?;
         incident.message("pool third")?;
+        incident.message(super::incident::FULL_DISK)?;
         ensure!(
             http::get(&incident.router.url("/-/ready"))?.status == 503,
             "the disk is not full"

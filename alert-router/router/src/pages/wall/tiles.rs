@@ -59,7 +59,7 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
         series.iter().for_each(|one| add(&mut tiles, query, one));
     }
     let alerts = responses
-        .get(QUERIES.len() + 2)
+        .get(queries().len() - 1)
         .map_or(&[][..], Vec::as_slice);
     // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our
     // rules.
