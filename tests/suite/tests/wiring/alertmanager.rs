@@ -251,6 +251,7 @@ fn other_receivers_names_and_silences(version: Version) -> Result<()> {
         stack.router.config(),
         format!("{config}senders: {{hom: {{silent_after: 10m}}}}\n"),
     )?;
+    stack.router.program("reload")?.run(DEFAULT_TIMEOUT)?;
     stack.until_told(
         0,
         &["warning: Alertmanager sends under the name `home`, but `senders` expects `hom`"],
