@@ -22,8 +22,7 @@ tests:
               over: "pi-2: router down alert cleared"
               action: "On pi-2: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`."
               description: >-
-                Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail
-                was sent by Alertmanager itself.
+                Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back.
               condition: 'up{job=~".*gjallarhorn-router.*"} == 0'
               runbook_url: /runbooks/RouterDown
       - {alertname: RouterDown, eval_time: 8m, exp_alerts: []}
