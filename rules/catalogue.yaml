@@ -697,7 +697,7 @@ alerts:
     - severity: warning
       wait: 900
   HostDiskFilling:
-    set: house
+    set: essential
     file: hosts
     host_label: instance
     numbers:
@@ -724,13 +724,13 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-<<percent>>/100)<<<gibibytes>>
-        or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1.1*(1-<<percent>>/100))<1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFilling"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFilling"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+        label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-<<percent>>/100)<<<gibibytes>>
+        or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-<<percent>>/100))<1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
       annotations:
         condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - <<percent>> / 100
         summary: |-
-          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-          {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than <<percent>>% full, {{printf "%.1f" $value}} GiB left. See what is large with du
+          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+          {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than <<percent>>% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
   HostDiskFull:
     set: essential
     file: hosts
@@ -759,10 +759,17 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<<<percent_free>>/100)<<<gibibytes>>
-        or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*<<percent_free>>/100)<1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace((gjallarhorn:current{alertname="HostDiskFull"}>=<<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+        label_join((min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<<<percent_free>>/100)<<<gibibytes>>
+        or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<1.1*<<percent_free>>/100)<1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace((gjallarhorn:current{alertname="HostDiskFull"}>=<<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
       annotations:
         condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and 100 * gjallarhorn:term:free_part < <<percent_free>>
+  HostDiskMissing:
+    set: essential
+    file: hosts
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 120
   HostDiskReadOnly:
     set: essential
     file: hosts
@@ -771,7 +778,7 @@ alerts:
     - severity: warning
       wait: 300
   HostInodesLow:
-    set: house
+    set: essential
     file: hosts
     host_label: instance
     numbers:
@@ -788,9 +795,9 @@ alerts:
     rules:
     - severity: warning
       wait: 1800
-      observed: label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files))<<<percent>>)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free))or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
+      observed: label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<<<percent>>)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
       annotations:
-        condition: 100 * min by (job, instance, device) ((node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free{fstype=~"ext4|f2fs"}) / (node_filesystem_files or host_filesystem_files)) < <<percent>>
+        condition: 100 * host_filesystem_files_free / host_filesystem_files < <<percent>>
   HostLinkSlow:
     set: house
     file: hosts
@@ -1458,6 +1465,14 @@ alerts:
     - severity: warning
       wait: 0
       observed: label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)(gjallarhorn:held{alertname="SmartDiskFailing"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartDiskFailing"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartDiskFailing"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
+  SmartDiskGone:
+    set: essential
+    file: smart
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 120
+      observed: label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)(gjallarhorn:held{alertname="SmartDiskGone"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartDiskGone"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartDiskGone"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
   SmartDiskHot:
     set: essential
     file: smart
@@ -1875,6 +1890,16 @@ alerts:
     - severity: warning
       wait: 120
       observed: label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and on(job,instance,pool,vdev)(gjallarhorn:held{alertname="ZfsDeviceErrors"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsDeviceErrors"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsDeviceErrors"}and <<fired>>)))*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
+  ZfsDiskDropped:
+    set: essential
+    file: zfs
+    host_label: instance
+    subject:
+      kind: pool
+      label: pool
+    rules:
+    - severity: warning
+      wait: 120
   ZfsDiskLagging:
     set: essential
     file: zfs-io
@@ -2021,7 +2046,9 @@ alerts:
       observed: label_join(gjallarhorn:term:percent_full>=<<percent>> and on(job,instance,pool)(zfs_pool_available_bytes+<<hours>>*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-<<hours>>*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes or on(job,instance,pool)(gjallarhorn:term:percent_full>=<<percent>>-1)and on(job,instance,pool)(gjallarhorn:held{alertname="ZfsPoolFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsPoolFull"}and <<fired>>)),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
       annotations:
         condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>
-        description: The pool is full, or will be within <<hours>> hours at this rate. Then every write fails with "no space left on device".
+        description: |-
+          The pool is full, or will be within <<hours>> hours at this rate. Then every write fails with "no space left on device".
+          {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
   ZfsPoolMissing:
     set: essential
     file: zfs
@@ -2075,10 +2102,10 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_join(zfs_pool_txg_syncing_seconds><<seconds>>,"alert_id","/","job","instance","pool")
+        label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)><<seconds>>,"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
       annotations:
-        condition: zfs_pool_txg_syncing_seconds > <<seconds>>
+        condition: zfs_pool_stalled_seconds > <<seconds>>
   ZfsPoolSuspended:
     set: essential
     file: zfs

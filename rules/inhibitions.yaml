@@ -39,7 +39,7 @@ inhibit_rules:
     equal: [instance, pool]
   # Errors on most disks have one cause. A pool that is degraded much later is news. `__node__` keeps Alertmanager from hiding that.
   - source_matchers: [alertname="ZfsErrorsOnMostDisks"]
-    target_matchers: [alertname=~"ZfsDeviceErrors|ZfsDiskSlow|ZfsDiskLagging|SmartCableErrors"]
+    target_matchers: [alertname=~"ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsDiskLagging|SmartCableErrors"]
     equal: [instance, pool]
   - source_matchers: [alertname="ZfsErrorsOnMostDisks"]
     target_matchers: [alertname="ZfsPoolDegraded", __node__!=""]
@@ -65,6 +65,10 @@ inhibit_rules:
   - source_matchers: [alertname="ZfsPoolFull"]
     target_matchers: [alertname="ZfsPoolCapacity"]
     equal: [instance, pool]
+  # A disk that drops off fails the requests that are under way.
+  - source_matchers: [alertname="ZfsDiskDropped"]
+    target_matchers: [alertname="ZfsDeviceErrors", __node__!=""]
+    equal: [instance, pool, vdev, __start__]
   - source_matchers: [alertname="ZfsDeviceErrors"]
     target_matchers: [alertname="ZfsDiskSlow"]
     equal: [instance, pool, vdev]
@@ -235,6 +239,16 @@ inhibit_rules:
   # ext4 stops writing after an error. The two alerts have different names for the file system.
   - source_matchers: [alertname="DiskErrors"]
     target_matchers: [alertname="HostDiskReadOnly"]
+    equal: [instance]
+  # A disk that drops off has errors first, or at the same time. SMART misses it some minutes later.
+  - source_matchers: [alertname="DiskErrors"]
+    target_matchers: [alertname="HostDiskMissing", __node__!=""]
+    equal: [instance, __start__]
+  - source_matchers: [alertname="HostDiskMissing"]
+    target_matchers: [alertname="HostDiskReadOnly"]
+    equal: [instance, mountpoint]
+  - source_matchers: [alertname="HostDiskMissing"]
+    target_matchers: [alertname="SmartDiskGone"]
     equal: [instance]
   # A full disk or memory explains what stops because of it.
   - source_matchers: [alertname="HostDiskFull"]

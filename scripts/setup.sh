@@ -36,7 +36,7 @@ needs() {
       ;;
     guest)
       printf '%s\n' 'mmdebstrap mmdebstrap' '/usr/share/keyrings/debian-archive-keyring.gpg debian-archive-keyring' \
-        'dpkg-scanpackages dpkg-dev' 'mke2fs e2fsprogs' 'xz xz-utils' 'zstd zstd' 'qemu-system-x86_64 qemu-system-x86'
+        'dpkg-scanpackages dpkg-dev' 'mke2fs e2fsprogs' 'mkfs.xfs xfsprogs' 'xz xz-utils' 'zstd zstd' 'qemu-system-x86_64 qemu-system-x86'
       ;;
     pi)
       printf '%s\n' 'cpio cpio' 'xz xz-utils' '/usr/share/keyrings/debian-archive-keyring.gpg debian-archive-keyring' \

@@ -90,10 +90,10 @@ terms:
     or on (instance)
     (node_memory_MemAvailable_bytes + clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or node_memory_MemAvailable_bytes)
     / @scraped(node_memory_MemTotal_bytes)
-  # The least free part of a system disk: of the series that end in %1 and %2.
+  # The least free part of a file system: of the series that end in %1 and %2.
   disk_free: >-
     min by (instance) (
-      @scraped(host_filesystem_%1{mountpoint=~"/|/var|/var/.*"}) / host_filesystem_%2
+      @scraped(host_filesystem_%1) / host_filesystem_%2
       or on (instance) @scraped(node_filesystem_%1{mountpoint="/"}) / (node_filesystem_%2 > 0)
     )
   traffic: >-
@@ -109,7 +109,7 @@ terms:
       or 2 * (zfs_pool_state{%1,state="degraded"} == 1)
       or 5 * (zfs_pool_state{%1,state="suspended"} == 1)
       or 6 * (zfs_pool_state{%1,state!~"online|degraded|suspended"} == 1)
-      or 3 * (zfs_pool_txg_syncing_seconds{%1} > bool 60 > 0)
+      or 3 * ((zfs_pool_stalled_seconds{%1} or zfs_pool_txg_syncing_seconds{%1}) > bool 60 > 0)
       or 1 + 0 * zfs_pool_removed_timestamp_seconds{%1} and zfs_pool_imported == 0
       or 4 + (zfs_pool_imported{%1} == 0) unless zfs_pool_removed_timestamp_seconds
     )

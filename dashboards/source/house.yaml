@@ -89,7 +89,7 @@ rows:
       - kind: table
         title: Hosts
         about: >-
-          Whether its exporters respond, and what the alerts about hosts see. Space and inodes are those of the system disk. ZFS' cache
+          Whether its exporters respond, and what the alerts about hosts see. Space and inodes are those of the fullest disk. ZFS' cache
           counts as free memory. Of node_exporter's sensors, only those with a limit count.
         size: [24, 7]
         by: [instance]
@@ -97,6 +97,7 @@ rows:
           - expr: >-
               max by (instance) (@responds) == 0
               or @at_fault(HostDiskFull)
+              or 1.5 * @at_fault(HostDiskMissing)
               or 2 * @at_fault(HostDiskReadOnly)
               or 3 * @at_fault(HostDiskFilling|HostInodesLow)
               or 4 * @at_fault(HostMemoryLow|HostOutOfMemory)
@@ -115,7 +116,7 @@ rows:
           - of: A
             as: State
             words:
-              {0: no answer red, 1: disk full red, 2: read-only orange, 3: disk low orange, 4: RAM low orange, 5: too hot orange,
+              {0: no answer red, 1: disk full red, "1.5": disk gone orange, 2: read-only orange, 3: disk low orange, 4: RAM low orange, 5: too hot orange,
                6: partly up orange, 7: up green}
           - {of: instance, as: Host}
           - {of: B, as: Disk free, unit: percentunit}

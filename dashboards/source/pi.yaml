@@ -213,7 +213,7 @@ rows:
         ask: [{expr: "rpi_fan_duty_ratio{@}", legend: "{{instance}} {{fan}}"}]
       - kind: timeline
         title: Stands still
-        about: Driven, no turn for a minute, and the chip gets warmer.
+        about: Driven, and no turn for a minute.
         size: [12, 7]
         words: {0: turns green, 1: not spinning red}
         ask: [{expr: "rpi_fan_stalled{@}", legend: "{{instance}} {{fan}}"}]

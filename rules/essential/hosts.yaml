@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-hosts
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-hosts"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-hosts"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:current
@@ -31,22 +31,52 @@ groups:
     expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
   - record: gjallarhorn:term:mounts
     expr: label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
+  - record: gjallarhorn:term:counted
+    expr: |-
+      host_filesystem_avail_bytes
+      or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{mountpoint!~"/|/var(/.*)?"}==1)
   - record: gjallarhorn:term:free_part
     expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)
-  - record: gjallarhorn:term:system_space
-    expr: (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"})
+  - record: gjallarhorn:term:inodes
+    expr: |-
+      (node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free)
+      /(node_filesystem_files or host_filesystem_files)>=0
+  - record: gjallarhorn:term:lost
+    expr: label_replace(host_filesystem_mounted==0 or host_filesystem_broken,"alert_subject","$1","mountpoint","(.*)")
   - record: gjallarhorn:term:serials
     expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
   - record: gjallarhorn:term:assessed
     expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
   - record: gjallarhorn:check
     expr: |-
-      label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
-      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+      label_join((min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<10/100)<2
+      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostDiskFull
       severity: critical
+  - record: gjallarhorn:check
+    expr: |-
+      label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20
+      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+    labels:
+      alert_group: gjallarhorn-hosts
+      alertname: HostDiskFilling
+      severity: warning
+  - record: gjallarhorn:check
+    expr: label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+    labels:
+      alert_group: gjallarhorn-hosts
+      alertname: HostInodesLow
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(max by(job,instance,mountpoint)(gjallarhorn:term:lost),"alert_id","/","job","instance","mountpoint")
+      or gjallarhorn:current{alertname="HostDiskMissing"}and on(job,instance,mountpoint)(host_filesystem_mounted or host_filesystem_size_bytes)
+    labels:
+      alert_group: gjallarhorn-hosts
+      alertname: HostDiskMissing
+      severity: warning
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")
@@ -63,8 +93,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-      or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
+      gjallarhorn:current{alertname=~"HostDiskFull|HostDiskFilling|HostInodesLow"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(instance,alert_subject)gjallarhorn:term:lost
+      or gjallarhorn:current{alertname=~"HostDiskMissing|HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
     labels:
       alert_group: gjallarhorn-hosts
       alert_state: removed
@@ -89,7 +119,7 @@ groups:
   - record: gjallarhorn:alert:lasted
     expr: |-
       (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
-      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:value
@@ -125,13 +155,69 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
+        Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
       description: Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: full disk alert cleared'
       runbook_url: /runbooks/HostDiskFull
-      summary: '{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on the system disk, programs fail when it is full. Delete files'
+      summary: |-
+        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        {{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}}, programs fail when it is full. Delete files
+  - alert: HostDiskFilling
+    expr: gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and gjallarhorn:alert:lasted >= 3600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
+      condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100
+      description: Programs fail when they write to a full disk.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: |-
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+      runbook_url: /runbooks/HostDiskFilling
+      summary: |-
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+  - alert: HostInodesLow
+    expr: gjallarhorn:alert:value{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and gjallarhorn:alert:lasted >= 1800
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+      condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
+      description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: |-
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+      runbook_url: /runbooks/HostInodesLow
+      summary: |-
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+        {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+  - alert: HostDiskMissing
+    expr: gjallarhorn:alert:value{alertname="HostDiskMissing"}and gjallarhorn:alert:lasted >= 120
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+      condition: host_filesystem_mounted == 0 or host_filesystem_broken
+      description: Programs miss its files. While it is not mounted, their new files fill another disk.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, missing disk alert cleared'
+      runbook_url: /runbooks/HostDiskMissing
+      summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} {{if $value}}gives I/O errors{{else}}is not mounted{{end}}. Check its disk and cable'
   - alert: HostDiskReadOnly
     expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"}and gjallarhorn:alert:lasted >= 300
     labels:

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:current
@@ -106,7 +106,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites
-      or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors
+      or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)gjallarhorn:term:lost
     labels:
       alert_group: gjallarhorn-house
       alert_state: removed
@@ -131,7 +131,7 @@ groups:
   - record: gjallarhorn:alert:lasted
     expr: |-
       (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
-      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:value
@@ -167,17 +167,17 @@ groups:
     annotations:
       action: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+        Copy what you need from it ({{$labels.device}}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
       condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
+        {{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device)|reReplaceAll "^/$" "the system disk"}}, errors alert cleared
       runbook_url: /runbooks/DiskErrors
       summary: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        {{stripPort $labels.instance}}: disk {{$labels.device}} has errors, it may be read-only now. Save its data and replace it
+        {{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device)|reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
   - alert: EccNotReported
     expr: gjallarhorn:alert:value{alertname="EccNotReported"}and gjallarhorn:alert:lasted >= 3600
     labels:

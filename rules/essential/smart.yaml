@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-smart
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-smart"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-smart"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:current
@@ -40,6 +40,12 @@ groups:
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskFailing
+      severity: warning
+  - record: gjallarhorn:check
+    expr: label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=120,"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
+    labels:
+      alert_group: gjallarhorn-smart
+      alertname: SmartDiskGone
       severity: warning
   - record: gjallarhorn:check
     expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
@@ -80,7 +86,9 @@ groups:
       alertname: SmartReadingOld
       severity: warning
   - record: gjallarhorn:check
-    expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state
+    expr: |-
+      gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_gone_timestamp_seconds
+      or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
     labels:
       alert_group: gjallarhorn-smart
       alert_state: removed
@@ -105,7 +113,7 @@ groups:
   - record: gjallarhorn:alert:lasted
     expr: |-
       (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
-      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-smart"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-smart"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:value
@@ -141,7 +149,7 @@ groups:
     annotations:
       action: |-
         Check that there is a good backup of the disk ({{$labels.name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
       condition: smart_disk_failing == 1
       description: |-
         Disks that report this often stop within days or weeks.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
@@ -152,6 +160,20 @@ groups:
       summary: |-
         {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}
         {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (.|sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+  - alert: SmartDiskGone
+    expr: gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted >= 120
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'Reconnect or replace it. If you removed it on purpose, list {{$labels.serial}} under `smart: ignore:` in the exporter''s configuration.'
+      condition: smart_disk_gone_timestamp_seconds
+      description: A RAID controller hides that a disk has died, until the next one does.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), missing disk alert cleared'
+      runbook_url: /runbooks/SmartDiskGone
+      summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it may be dead. Check it, and its RAID volume'
   - alert: SmartErrorsGrowing
     expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
     labels:
@@ -161,7 +183,7 @@ groups:
     annotations:
       action: |-
         Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
       condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
       description: |-
         The disk cannot read some sectors, or has counted new errors within three days
@@ -211,7 +233,7 @@ groups:
     annotations:
       action: |-
         Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
       condition: 100 * smart_disk_wear_ratio >= 90
       description: |-
         This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}

@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-zfs
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:current
@@ -54,7 +54,7 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_pool_txg_syncing_seconds>60,"alert_id","/","job","instance","pool")
+      label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)>60,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
     labels:
       alert_group: gjallarhorn-zfs
@@ -112,6 +112,14 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
+      label_join(zfs_disk_drops,"alert_id","/","job","instance","pool","guid")
+      or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_info
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsDiskDropped
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
       label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
       -on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
     labels:
@@ -153,7 +161,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1
-      or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+      or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: removed
@@ -178,7 +186,7 @@ groups:
   - record: gjallarhorn:alert:lasted
     expr: |-
       (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:value
@@ -249,7 +257,7 @@ groups:
       severity: critical
     annotations:
       action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then reseat or power-cycle the disk that is named there.
-      condition: zfs_pool_txg_syncing_seconds > 60
+      condition: zfs_pool_stalled_seconds > 60
       description: The disks of {{$labels.pool}} neither answer nor report an error, so `zpool status` still says ONLINE. Programs that write to the pool hang.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stuck write alert cleared'
@@ -375,6 +383,20 @@ groups:
       summary: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
+  - alert: ZfsDiskDropped
+    expr: gjallarhorn:alert:value{alertname="ZfsDiskDropped"}and gjallarhorn:alert:lasted >= 120
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Look for the cause in `dmesg -T`. Then `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk yourself.
+      condition: zfs_disk_drops
+      description: A bad cable, weak power or a dying disk will drop it again.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), dropped disk alert cleared'
+      runbook_url: /runbooks/ZfsDiskDropped
+      summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}} was gone for a moment. Check its cable'
   - alert: ZfsDiskSlow
     expr: gjallarhorn:alert:value{alertname="ZfsDiskSlow"}and gjallarhorn:alert:lasted >= 120
     labels:
@@ -456,13 +478,17 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Delete the oldest snapshots first.'
+      action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
       condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
-      description: ZFS slows down above 90 %, and writes fail when the pool is full.
+      description: |-
+        ZFS slows down above 90 %, and writes fail when the pool is full.
+        {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, 90 % full alert cleared'
       runbook_url: /runbooks/ZfsPoolCapacity
-      summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. Delete old snapshots or add disks'
+      summary: |-
+        {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels -}}
+        {{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}, or add disks
   - alert: ZfsPoolFull
     expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted >= 300
     labels:
@@ -470,10 +496,14 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Delete snapshots, or files that you can recreate.'
+      action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
       condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
-      description: The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+      description: |-
+        The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+        {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, almost full alert cleared'
       runbook_url: /runbooks/ZfsPoolFull
-      summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. Delete old snapshots now'
+      summary: |-
+        {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels -}}
+        {{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}} now

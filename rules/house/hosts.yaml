@@ -7,7 +7,7 @@ groups:
 - name: gjallarhorn-house-hosts
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:current
@@ -31,20 +31,6 @@ groups:
     expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
   - record: gjallarhorn:term:memory_at_kills
     expr: min_over_time((min by(job,instance)(label_replace(min_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[2m:15s]),"when","recent","","")or last_over_time((100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)))[15m:15s]offset 15s))and on(job,instance)((node_vmstat_oom_kill>0) !=last_over_time(node_vmstat_oom_kill[15m]offset 15s)or(host_oom_kills_total>0) !=last_over_time(host_oom_kills_total[15m]offset 15s)))[15m:15s])
-  - record: gjallarhorn:check
-    expr: |-
-      label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-90/100)<20
-      or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-    labels:
-      alert_group: gjallarhorn-house-hosts
-      alertname: HostDiskFilling
-      severity: warning
-  - record: gjallarhorn:check
-    expr: label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files))<5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free))or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
-    labels:
-      alert_group: gjallarhorn-house-hosts
-      alertname: HostInodesLow
-      severity: warning
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")
@@ -127,8 +113,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"HostDiskFilling|HostInodesLow"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject)label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-      or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
+      gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)
+      or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
     labels:
       alert_group: gjallarhorn-house-hosts
       alert_state: removed
@@ -153,7 +139,7 @@ groups:
   - record: gjallarhorn:alert:lasted
     expr: |-
       (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
-      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:value
@@ -180,44 +166,6 @@ groups:
     expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-hosts
-  - alert: HostDiskFilling
-    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
-      condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100
-      description: There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
-      runbook_url: /runbooks/HostDiskFilling
-      summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
-  - alert: HostInodesLow
-    expr: gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted >= 1800
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.'
-      condition: 100 * min by (job, instance, device) ((node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free{fstype=~"ext4|f2fs"}) / (node_filesystem_files or host_filesystem_files)) < 5
-      description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
-      runbook_url: /runbooks/HostInodesLow
-      summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-        {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
   - alert: HostRebootLoop
     expr: gjallarhorn:alert:value{alertname="HostRebootLoop"}
     labels:

@@ -1,5 +1,5 @@
 # Hosts, from node_exporter: software. `promtool test rules rules/tests/*.yaml`
-rule_files: [../house/hosts.yaml]
+rule_files: [../essential/hosts.yaml, ../house/hosts.yaml]
 evaluation_interval: 1m
 
 tests:
@@ -8,7 +8,7 @@ tests:
     input_series:
       - {series: 'node_filesystem_avail_bytes{job="node",instance="pi-2:9100",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 2899102924x200}
       - {series: 'node_filesystem_size_bytes{job="node",instance="pi-2:9100",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 31138512896x200}
-      # Eight terabytes with 300 GiB free, a small card with a fifth of it free, and the boot partition.
+      # Eight terabytes with 300 GiB free and a small card with a fifth of it free are quiet. The boot partition is full.
       - {series: 'node_filesystem_avail_bytes{job="node",instance="odin",device="/dev/sdc1",fstype="ext4",mountpoint="/srv/films"}', values: 322122547200x200}
       - {series: 'node_filesystem_size_bytes{job="node",instance="odin",device="/dev/sdc1",fstype="ext4",mountpoint="/srv/films"}', values: 7999376588800x200}
       - {series: 'node_filesystem_avail_bytes{job="node",instance="pi-3",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 1503238553x200}
@@ -23,23 +23,28 @@ tests:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
               evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
-              summary: "pi-2: mmcblk0p2 is more than 90% full, 2.7 GiB left. See what is large with du"
+              summary: "pi-2: the system disk is more than 90% full, 2.7 GiB left. See what is large with du"
               <<: &host_disk_filling
-                over: "pi-2: mmcblk0p2, disk space alert cleared"
-                action: >-
-                  Find where it is mounted: `findmnt /dev/mmcblk0p2`. Then find what is large there:
-                  `sudo du -xh FOLDER | sort -h | tail -20`.
-                description: >-
-                  There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk
-                  of the system.
+                over: "pi-2: the system disk, disk space alert cleared"
+                action: 'Find what is large: `sudo du -xh "/" | sort -h | tail -20`.'
+                description: Programs fail when they write to a full disk.
                 condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100'
                 runbook_url: "/runbooks/HostDiskFilling"
+          - exp_labels: {device: "/dev/mmcblk0p1", instance: pi-3, job: node, severity: warning}
+            exp_annotations:
+              evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-3//dev/mmcblk0p1\ninterval 60"
+              summary: "pi-3: /boot is full, nothing can be saved there. See what is large with du"
+              over: "pi-3: /boot, disk space alert cleared"
+              action: >-
+                Find what is large: `sudo du -xh "/boot" | sort -h | tail -20`. Remove old kernels with `sudo apt autoremove`, and none by hand.
+              <<: *host_disk_filling
 
   - name: inodes run out
     interval: 1m
     input_series:
-      - {series: 'node_filesystem_files_free{job="node",instance="pi-2",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 40000x60}
-      - {series: 'node_filesystem_files{job="node",instance="pi-2",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 1900000x60}
+      - {series: 'node_filesystem_files_free{job="node",instance="pi-2",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/srv"}', values: 40000x60}
+      - {series: 'node_filesystem_files{job="node",instance="pi-2",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/srv"}', values: 1900000x60}
+      - {series: 'node_filesystem_size_bytes{job="node",instance="pi-2",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/srv"}', values: 3e10x60}
       # File systems without a fixed number.
       - {series: 'node_filesystem_files_free{job="node",instance="pi-2",device="/dev/mmcblk0p1",fstype="vfat",mountpoint="/boot/firmware"}', values: 0x60}
       - {series: 'node_filesystem_files{job="node",instance="pi-2",device="/dev/mmcblk0p1",fstype="vfat",mountpoint="/boot/firmware"}', values: 0x60}
@@ -53,14 +58,14 @@ tests:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: pi-2, job: node, severity: warning}
             exp_annotations:
               evidence: "fault 2100 2100 HostInodesLow/warning/node/pi-2//dev/mmcblk0p2\ninterval 60"
-              summary: "pi-2: mmcblk0p2 has too many files (2% of inodes left), soon no new ones. Delete old ones"
+              summary: "pi-2: /srv has too many files (2% of inodes left), soon no new ones. Delete old ones"
               <<: &host_inodes_low
-                over: "pi-2: mmcblk0p2, too many files alert cleared"
-                action: "Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`."
+                over: "pi-2: /srv, too many files alert cleared"
+                action: "Find folders with many small files: `sudo du -x --inodes \"/srv\" | sort -n | tail -20`."
                 description: >-
                   Nothing can create a file when the inodes are used up, although `df -h` still shows
                   free space.
-                condition: '100 * min by (job, instance, device) ((node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free{fstype=~"ext4|f2fs"}) / (node_filesystem_files or host_filesystem_files)) < 5'
+                condition: '100 * host_filesystem_files_free / host_filesystem_files < 5'
                 runbook_url: "/runbooks/HostInodesLow"
 
   - name: three reboots within an hour, and what is none

@@ -20,10 +20,10 @@ tests:
           - exp_labels: {severity: warning, job: e, instance: "pi-2:19134", device: mmcblk0p2}
             exp_annotations:
               evidence: "fault 900 900 DiskErrors/warning/e/pi-2:19134/mmcblk0p2\ninterval 30"
-              summary: "pi-2: disk mmcblk0p2 has errors, it may be read-only now. Save its data and replace it"
+              summary: "pi-2: disk mmcblk0p2 has errors, it may be read-only now. Save its data, replace the disk"
               over: "pi-2: disk mmcblk0p2, errors alert cleared"
               action: >-
-                Copy what you need from it first: `lsblk /dev/mmcblk0p2` shows its folder. Then look at
+                Copy what you need from it (mmcblk0p2) first. Then look at
                 `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
               description: >-
                 The file system found damaged data within the last day. Many systems then stop all writing, although the disk

@@ -163,10 +163,10 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, fan: pwmfan}
             exp_annotations:
               evidence: "fault 360 360 PiFanStalled/warning/gjallarhorn-exporter/odrerir/pwmfan\ninterval 60"
-              summary: "odrerir: fan pwmfan is not spinning and the CPU gets warmer. Check its plug"
+              summary: "odrerir: fan pwmfan is not spinning. Check its plug"
               over: "odrerir: fan pwmfan, not spinning alert cleared"
               action: "Look at the fan. If it does not spin, check its plug and whether something blocks it."
-              description: "The fan is switched on but has not turned for a minute, and the CPU is getting warmer."
+              description: "The fan is switched on but does not turn, so the CPU may overheat."
               condition: 'rpi_fan_stalled == 1'
               runbook_url: /runbooks/PiFanStalled
       - {alertname: PiFanGone, eval_time: 20m, exp_alerts: []}

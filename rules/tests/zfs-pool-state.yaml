@@ -213,7 +213,7 @@ tests:
               description: >-
                 The disks of tank neither answer nor report an error, so `zpool status` still says ONLINE. Programs that
                 write to the pool hang.
-              condition: 'zfs_pool_txg_syncing_seconds > 60'
+              condition: 'zfs_pool_stalled_seconds > 60'
               runbook_url: /runbooks/ZfsPoolStalled
       - {alertname: ZfsPoolStalled, eval_time: 4m30s, exp_alerts: []}
 

@@ -44,8 +44,14 @@ pub(crate) const MEMORY: &str = "1d";
 /// The labels that identify an alert in all of these series.
 pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
 
-/// The alerts that a release had in an optional group, and that are essential now.
-pub(crate) const MOVED: [&str; 2] = ["BackupDamaged", "BackupVerifyFailed"];
+/// The alerts that a release had in an optional group or one of `house`, and that are essential
+/// now.
+pub(crate) const MOVED: [&str; 4] = [
+    "BackupDamaged",
+    "BackupVerifyFailed",
+    "HostDiskFilling",
+    "HostInodesLow",
+];
 
 /// The rules that run before and after the checks of a group.
 #[derive(Deserialize)]

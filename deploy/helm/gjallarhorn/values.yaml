@@ -22,6 +22,9 @@ exporter:
   # user nobody, without capabilities and with a read-only file system. With `false`, a pool has only its state, and a Raspberry Pi only
   # its temperature and the under-voltage alarm.
   privileged: true
+  # The pod mounts the node's root directory, to measure its other file systems. It can then read what every user of the node can. With
+  # `false`, it has only the space of `/`.
+  dataDisks: true
   # The group of the firmware's device on a Raspberry Pi: video on Debian and Ubuntu. If only root may open it, the host needs a rule
   # of udev: docs/pi.md in the sources
   deviceGroup: 44

@@ -80,9 +80,12 @@ families! {
     /// When a pool that had been in use was exported or destroyed; no sample once it is back
     /// (remembered).
     pub POOL_REMOVED = gauge "zfs_pool_removed_timestamp_seconds" Seconds [pool];
-    /// How long the kernel has been writing the current transaction group, 0 if it is writing none.
-    /// The only sign of devices that hang without an error (live).
+    /// How long the kernel has been writing the current transaction group, 0 if it is writing none
+    /// (live).
     pub POOL_TXG_SYNCING_SECONDS = gauge "zfs_pool_txg_syncing_seconds" Seconds [pool];
+    /// For how much of that time no request has finished, on any disk or on one that has requests.
+    /// The sign of devices that hang without an error; 0 for a pool that is only slow (live).
+    pub(crate) POOL_STALLED_SECONDS = gauge "zfs_pool_stalled_seconds" Seconds [pool];
     /// When this exporter first saw the pool, to find pools that were never scrubbed (remembered).
     pub POOL_FIRST_SEEN = gauge "zfs_pool_first_seen_timestamp_seconds" Seconds [pool];
 
@@ -172,6 +175,10 @@ families! {
     /// Number of datasets that have series, that have none because of the limit, and of container
     /// layers that are left out.
     pub POOL_DATASETS = gauge "zfs_pool_datasets" None [pool, state: &["shown", "over_limit", "layer"]];
+    /// The space that the present data, the snapshots and the unused reservations of all datasets
+    /// take. `dataset` has the most of it. No sample if most of the pool is in datasets that are
+    /// excluded.
+    pub(crate) POOL_HELD = gauge "zfs_pool_held_bytes" Bytes [pool, holder: &["data", "snapshots", "reservations"], dataset];
     /// Number of datasets that could be used before the last boot, and not since.
     pub POOL_UNUSABLE_DATASETS = gauge "zfs_pool_unusable_datasets" None [pool, reason: Reason::WORDS];
     /// 1 for the first 100 of those datasets for each reason. `encryption_root` has the key, if the
@@ -269,6 +276,9 @@ families! {
     /// Errors that ZFS forgot at an import or when the disk was pulled, and whether the disk was
     /// faulted then. No sample once it is replaced or cleared, or has passed a scrub.
     pub DISK_EARLIER_ERRORS = gauge "zfs_disk_earlier_errors" None [pool, vdev, was: &["online", "faulted"]];
+    /// How often a disk was away for at most a minute, although nobody took it offline. No sample
+    /// once it is replaced or has passed a scrub.
+    pub(crate) DISK_DROPS = gauge "zfs_disk_drops" None [pool, vdev, guid, name];
     /// Disks of the pool that ZFS has faulted, also before the import or in another pool; no sample
     /// if there are none (remembered).
     pub POOL_FAILED_DISKS = gauge "zfs_pool_failed_disks" None [pool];

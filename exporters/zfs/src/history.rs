@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use gjallarhorn_zfs::parse::model::{Pool, Scan, ScanFunction, ScanResult};
 use serde::{Deserialize, Serialize};
 
+use drops::Drops;
 pub use outdated::Outdated;
 use outdated::mark;
 pub(crate) use troubles::Damage;
@@ -16,6 +17,7 @@ use troubles::Trouble;
 
 use crate::identity::Identity;
 
+mod drops;
 mod outdated;
 #[cfg(test)]
 mod tests;
@@ -40,6 +42,23 @@ pub struct History {
     /// By the guid of the device.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     troubles: BTreeMap<u64, Trouble>,
+    #[serde(skip)]
+    recent: Recent,
+}
+
+/// What only the next reports need. It is not stored, so it makes no two histories differ.
+#[derive(Clone, Debug, Default, Eq)]
+struct Recent {
+    /// By the guid of the pool.
+    drops: BTreeMap<u64, Drops>,
+    /// When the record of a device ended because its counters went down, and what it had.
+    cleared: BTreeMap<u64, (u64, Damage)>,
+}
+
+impl PartialEq for Recent {
+    fn eq(&self, _: &Recent) -> bool {
+        true
+    }
 }
 
 /// The history of one pool. Times are in seconds since 1970 UTC.

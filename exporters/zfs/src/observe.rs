@@ -6,7 +6,8 @@ mod scans;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 use gjallarhorn_zfs::parse::conditions::Conditions;
@@ -80,16 +81,17 @@ pub struct LiveInput<'a> {
 /// The samples that are made at each scrape, from kernel files and from the history of the pools.
 #[must_use]
 pub fn live(input: &LiveInput<'_>) -> Snapshot {
-    live_with_away(input, std::iter::empty(), |_| None)
+    live_with_away(input, std::iter::empty(), |_| None, &BTreeMap::new())
 }
 
 /// The same with the scrubs of the pools that come and go, also while they are `away`: one is
 /// imported too briefly for an alert. `failed` is the number of failed disks in the last report on
-/// a pool.
+/// a pool, and `stalled` has the time for which each is stuck.
 pub(crate) fn live_with_away<'a>(
     input: &LiveInput<'_>,
     away: impl Iterator<Item = (&'a str, &'a PoolHistory)>,
     failed: impl Fn(&str) -> Option<usize>,
+    stalled: &BTreeMap<String, Duration>,
 ) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     out.push(&f::UP, [], input.version.is_some() && input.pools.is_some());
@@ -101,6 +103,9 @@ pub(crate) fn live_with_away<'a>(
     }
     for (pool, at) in input.history.removed() {
         out.push(&f::POOL_REMOVED, [pool], at);
+    }
+    for (pool, time) in stalled {
+        out.push(&f::POOL_STALLED_SECONDS, [pool], time.as_secs_f64());
     }
     if let Some(pools) = input.pools {
         presence(input, pools, &mut out);

@@ -29,6 +29,7 @@ use crate::disks::{Advice, Disk};
 use crate::forecast::Forecast;
 use crate::history::{self, History};
 use crate::io::slowdown::Slowdown;
+use crate::io::stall::{self, Stall};
 use crate::observe::{self, LiveInput};
 
 #[cfg(test)]
@@ -40,6 +41,10 @@ pub const NAME: &str = "zfs";
 pub const KSTAT: &str = "kstat";
 /// The source of the pool status. Its items are pools.
 pub const POOL_STATS: &str = "pool_stats";
+
+/// For so long a scrape that sees a new state waits for the report that says which disk has failed.
+/// A healthy kernel needs some milliseconds. The shortest usual timeout of a scrape is a second.
+const REPORT_WAIT: Duration = Duration::from_millis(400);
 
 /// The zfs role.
 pub struct Zfs {
@@ -60,6 +65,10 @@ pub struct Zfs {
     asked: Mutex<Option<BTreeSet<String>>>,
     /// Starts a round of the poll when the state of a pool has changed.
     pub(crate) nudge: Nudge,
+    /// Wakes a scrape that waits for a report.
+    reported: Nudge,
+    /// The requests that the disks of each pool finish during a long write.
+    stalls: Mutex<BTreeMap<String, Stall>>,
     /// The interval of the poll.
     pub(crate) pace: Pace,
     /// What is kept for the datasets.
@@ -119,7 +128,7 @@ pub(crate) struct Report {
 }
 
 /// The state of a pool in the kernel files, as far as they could be read.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 struct Live {
     state: Option<PoolState>,
     guid: Option<u64>,
@@ -189,6 +198,8 @@ impl Zfs {
             live: Mutex::default(),
             asked: Mutex::default(),
             nudge: Nudge::default(),
+            reported: Nudge::default(),
+            stalls: Mutex::default(),
             pace: Pace::new(config.poll_interval(false)),
             datasets: Datasets::default(),
             kernel: Mutex::new(Some(kernel)),
@@ -227,12 +238,49 @@ impl Zfs {
         if let Some(pools) = &pools {
             self.keep_only(&pools.iter().map(|files| files.name.clone()).collect());
         }
-        self.show(
+        let changed = self.show(
             pools.as_deref().unwrap_or_default(),
             self.live_samples(pools.as_deref(), now),
             now,
         );
+        self.wait_for_reports(&changed);
         outcome
+    }
+
+    /// Waits until the reports on these pools fit their new states, at most [`REPORT_WAIT`]. The
+    /// alert would otherwise have to wait for the next scrape.
+    fn wait_for_reports(&self, changed: &[(String, Live)]) {
+        let started = Timestamp::now();
+        let is_due = |(pool, live): &(String, Live)| {
+            self.last_report(pool)
+                .is_some_and(|report| report.is_outdated(*live))
+        };
+        while changed.iter().any(is_due) && started.elapsed() < REPORT_WAIT {
+            self.reported
+                .wait(REPORT_WAIT.saturating_sub(started.elapsed()));
+        }
+    }
+
+    /// For how long each pool has been stuck.
+    fn stalled(&self, pools: &[PoolFiles], now: Timestamp) -> BTreeMap<String, Duration> {
+        let mut before = std::mem::take(&mut *lock(&self.stalls));
+        let mut times = BTreeMap::new();
+        for files in pools {
+            let Ok(Some(syncing)) = files.syncing else {
+                continue;
+            };
+            let mut time = Duration::ZERO;
+            // A short write needs no look at the disks.
+            if syncing >= stall::LONG_WRITE {
+                let report = self.last_report(&files.name);
+                let counts = report.map(|one| stall::counts(&self.machine, &one.pool, &one.disks));
+                let mut stall = before.remove(&files.name).unwrap_or_default();
+                time = stall.update(counts.unwrap_or_default(), syncing, now);
+                lock(&self.stalls).insert(files.name.clone(), stall);
+            }
+            times.insert(files.name.clone(), time);
+        }
+        times
     }
 
     /// The samples from the kernel files of the pools. `pools` is `None` if they could not be
@@ -246,6 +294,7 @@ impl Zfs {
                 .filter(|report| report.pool.problems.is_empty())?;
             Some(report.advice.iter().filter(|one| one.has_failed).count())
         };
+        let stalled = self.stalled(pools.unwrap_or_default(), now);
         self.results.found(version.is_some() && pools.is_some());
         let history = lock(&self.history);
         let expected = self.expected(&history);
@@ -259,7 +308,7 @@ impl Zfs {
             history: &history,
             boot: self.boot.as_deref(),
         };
-        observe::live_with_away(&input, history.away(now.unix.as_secs()), failed)
+        observe::live_with_away(&input, history.away(now.unix.as_secs()), failed, &stalled)
     }
 
     /// Puts the `samples` of the kernel files on the page, with the reports that fit them. A report
@@ -267,8 +316,8 @@ impl Zfs {
     /// but not again for a pool whose status could not be read.
     ///
     /// Another scrape may read the page at any moment, so reports are hidden before the states
-    /// change, and shown after that.
-    fn show(&self, pools: &[PoolFiles], samples: Snapshot, now: Timestamp) {
+    /// change, and shown after that. Returns the pools whose report this call has hidden.
+    fn show(&self, pools: &[PoolFiles], samples: Snapshot, now: Timestamp) -> Vec<(String, Live)> {
         let state = |files: &PoolFiles| files.state.as_ref().ok().map(|word| word.state);
         let new = pools.iter().map(|files| {
             (
@@ -282,12 +331,17 @@ impl Zfs {
         let mut live = lock(&self.live);
         let (reports, asked) = (lock(&self.reports), lock(&self.asked));
         let (mut needs_round, mut fit_again) = (false, Vec::new());
+        let mut changed = Vec::new();
         let before = std::mem::replace(&mut *live, new.collect());
         for (pool, live) in live.iter() {
             match reports.get(pool) {
                 Some(report) if report.is_outdated(*live) => {
                     self.results.clear(POOL_STATS, pool);
                     needs_round = true;
+                    // A pool that hangs gives no report, and must delay only one scrape.
+                    if before.get(pool) != Some(live) {
+                        changed.push((pool.clone(), *live));
+                    }
                 }
                 Some(report)
                     if before
@@ -308,6 +362,7 @@ impl Zfs {
         if needs_round {
             self.nudge.give();
         }
+        changed
     }
 
     /// Notes the pools whose status the poll is about to read.
@@ -384,6 +439,7 @@ impl Zfs {
             self.results.put(POOL_STATS, pool, taken, samples);
         }
         lock(&self.reports).insert(pool.to_owned(), Arc::new(report));
+        self.reported.give();
     }
 
     /// The last report on a pool.

@@ -204,8 +204,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, filling up alert cleared
           action: >-
-            See what takes up the space: `zfs list -o space -r ${quoted_pool}`. Stop what writes too much, delete old snapshots, or
-            order disks.
+            See what takes up the space: `zfs list -o space -r ${quoted_pool}`. Stop what writes too much, or order disks.
           description: >-
             {{ $labels.pool }} has been growing for days, and every write fails when it is full.
             {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool) }}

@@ -1,13 +1,24 @@
-# Disks of hosts. HostDiskFull needs the host role or node_exporter, and DiskFailing needs smartctl_exporter.
+# Disks of hosts. The alerts about space need the host role or node_exporter, and DiskFailing needs smartctl_exporter.
 groups:
   - name: gjallarhorn-hosts
     terms:
       # The host role and node_exporter have these with the same labels.
       size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
+      # The host role decides which file systems count, in exporters/node/src/host. Only those of node_exporter are chosen here.
+      counted: |-
+        host_filesystem_avail_bytes
+        or (
+          node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}
+          unless node_filesystem_readonly{mountpoint!~"/|/var(/.*)?"} == 1
+        )
       free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
       free_part: ${free} / ${size}
-      selected: '{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}'
-      system_space: (node_filesystem_avail_bytes${selected} or host_filesystem_avail_bytes${selected})
+      system_space: ${counted}{mountpoint=~"/|/var(/.*)?"}
+      inodes: |-
+        (node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free)
+        / (node_filesystem_files or host_filesystem_files) >= 0
+      # The mount points that are gone although nobody wanted that.
+      lost: label_replace(host_filesystem_mounted == 0 or host_filesystem_broken, "alert_subject", "$1", "mountpoint", "(.*)")
       # A file system is known by its mount point, because its device may have another name after a reboot.
       mounts: label_replace(${size}, "alert_subject", "$1", "mountpoint", "(.*)")
       # Of several mount points of a device, the one that its alert has already, or else `/`, or the one that the host role has.
@@ -20,6 +31,13 @@ groups:
         on (job, instance) ${mounts}
         unless on (job, instance, alert_subject) ${mounts}
         unless on (job, instance, device, alert_subject) ${size}
+        unless on (instance, alert_subject) ${lost}
+      not_listed: |-
+        on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
+        unless on (job, instance, mountpoint) (host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)
+      # Parts of texts, after `current_labels`. An alert of an earlier release may lack the mount point.
+      folder: '{{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}'
+      quoted_folder: '{{ or $labels.alert_subject "/" | printf "%q" }}'
       # A disk is known by its serial number.
       serials: label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
       # A disk that sleeps is counted, and not listed.
@@ -43,7 +61,7 @@ groups:
           or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
           "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
         )))
-    recorded: [machines, mounts, free_part, system_space, serials, assessed]
+    recorded: [machines, mounts, counted, free_part, inodes, lost, serials, assessed]
     rules:
       - alert: HostDiskFull
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
@@ -76,17 +94,111 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on the system disk, programs fail when it is
-            full. Delete files
+            ${current_labels}
+            {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on
+            {{ reReplaceAll "^/?$" "the system disk" $labels.alert_subject }}, programs fail when it is full. Delete files
           over: >-
             {{ stripPort $labels.instance }}: full disk alert cleared
           action: >-
             ${current_labels}
-            Find what is large: `sudo du -xh {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`. Logs are safe to shorten:
-            `sudo journalctl --vacuum-size=200M`.
+            Find what is large: `sudo du -xh ${quoted_folder} | sort -h | tail -20`.
+            {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
           description: >-
             Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
+
+      - alert: HostDiskFilling
+        # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
+        numbers: {gibibytes: 20, percent: 90}
+        settings:
+          limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full}
+          hint: It fires if both are reached
+        for: 1h
+        expr: |-
+          min by (job, instance, device) (
+            ${counted} / 2^30
+            and ${free_part} < 1 - ${percent} / 100
+          ) < ${gibibytes}
+        condition: ${free} < ${gibibytes} * 2^30 and ${free} / ${size} < 1 - ${percent} / 100
+        while: |-
+          min by (job, instance, device) (
+            ${counted} / 2^30
+            and ${free_part} < 1.1 * (1 - ${percent} / 100)
+          ) < 1.1 * ${gibibytes}
+        identity: [job, instance, device]
+        subject: ${one_mount}
+        healthy: |-
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free_part})
+          or ${open} and on (job, instance, device, alert_subject) ${free_part}
+        removed: ${unmounted}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${current_labels}
+            {{ stripPort $labels.instance }}: ${folder} is
+            {{ if lt $value 0.005 }}full, nothing can be saved there
+            {{- else }}more than ${percent}% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
+          over: >-
+            ${current_labels}
+            {{ stripPort $labels.instance }}: ${folder}, disk space alert cleared
+          action: >-
+            ${current_labels}
+            Find what is large: `sudo du -xh ${quoted_folder} | sort -h | tail -20`.
+            {{- if match "^/boot" $labels.alert_subject }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
+          description: Programs fail when they write to a full disk.
+          runbook_url: /runbooks/HostDiskFilling
+
+      - alert: HostInodesLow
+        # Btrfs and FAT have no fixed number of inodes, and no series for it.
+        numbers: {percent: 5}
+        settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
+        for: 30m
+        expr: 100 * min by (job, instance, device) (${inodes}) < ${percent}
+        condition: 100 * host_filesystem_files_free / host_filesystem_files < ${percent}
+        identity: [job, instance, device]
+        subject: ${one_mount} or 0 * node_filesystem_files
+        healthy: |-
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${inodes})
+          or ${open} and on (job, instance, device, alert_subject) ${inodes}
+        removed: ${unmounted}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${current_labels}
+            {{ stripPort $labels.instance }}: ${folder} has too many files
+            ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
+          over: >-
+            ${current_labels}
+            {{ stripPort $labels.instance }}: ${folder}, too many files alert cleared
+          action: >-
+            ${current_labels}
+            Find folders with many small files: `sudo du -x --inodes ${quoted_folder} | sort -n | tail -20`.
+          description: >-
+            Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
+          runbook_url: /runbooks/HostInodesLow
+
+      - alert: HostDiskMissing
+        # At a boot, systemd waits 90 s for a disk. The value is 1 if it is mounted and broken.
+        for: 2m
+        expr: max by (job, instance, mountpoint) (${lost})
+        condition: host_filesystem_mounted == 0 or host_filesystem_broken
+        identity: [job, instance, mountpoint]
+        healthy: host_filesystem_mounted or host_filesystem_size_bytes
+        removed: ${not_listed}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $labels.mountpoint }} {{ if $value }}gives I/O errors{{ else }}is not mounted{{ end }}. Check
+            its disk and cable
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, missing disk alert cleared
+          action: >-
+            Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+          description: Programs miss its files. While it is not mounted, their new files fill another disk.
+          runbook_url: /runbooks/HostDiskMissing
 
       - alert: HostDiskReadOnly
         # Not from node_exporter, which cannot know whether a file system should be writable.
@@ -94,9 +206,7 @@ groups:
         expr: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
         identity: [job, instance, mountpoint]
         healthy: host_filesystem_became_readonly
-        removed: |-
-          on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
-          unless on (job, instance, mountpoint) host_filesystem_size_bytes
+        removed: ${not_listed}
         labels:
           severity: warning
         annotations:

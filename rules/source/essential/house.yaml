@@ -62,18 +62,19 @@ groups:
           on (job, instance) house_filesystem_errors
           unless on (job, instance, alert_subject) ${mounts}
           unless on (job, instance, device, alert_subject) house_filesystem_errors
+          unless on (instance, alert_subject) gjallarhorn:term:lost
         labels:
           severity: warning
         annotations:
           summary: >-
             ${current_labels}
-            {{ stripPort $labels.instance }}: disk {{ $labels.device }} has errors, it may be read-only now. Save its data and replace it
+            {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk
           over: >-
             ${current_labels}
-            {{ stripPort $labels.instance }}: disk {{ $labels.device }}, errors alert cleared
+            {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
           action: >-
             ${current_labels}
-            Copy what you need from it first: `lsblk /dev/{{ $labels.device }}` shows its folder. Then look at
+            Copy what you need from it ({{ $labels.device }}) first. Then look at
             `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           description: >-
             The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks

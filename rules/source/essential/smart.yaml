@@ -26,11 +26,12 @@ groups:
       told_by_nobody: or on (instance, serial) smart_disk_info
       # A disk that ZFS has just lost waits for the alert about its pool.
       after_the_pool: unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      # The timer works, and has not found the disk. One missing metric does not show that.
+      # The timer works, and has not found the disk. One missing metric does not show that. A disk that is missed may have died.
       disk_gone: |-
         on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
         unless on (job, instance, serial) smart_disk_info
         unless on (job, instance, serial) smart_disk_state
+        unless on (job, instance, serial) gjallarhorn:current{alertname="SmartDiskGone"}
       disk: >-
         {{ stripPort $labels.instance }}: disk ({{ $labels.name }}){{ with $labels.pool }} in pool {{ . }}{{ end }}
       smartctl: >-
@@ -39,7 +40,8 @@ groups:
         {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
         {{ (first .).Labels.steps }}{{ else }}run `{{ (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
-        {{- else }}copy what is on it to a new disk{{ end }}
+        {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
+        have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}
       about: >-
         {{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }}
@@ -89,6 +91,32 @@ groups:
           description: >-
             Disks that report this often stop within days or weeks.${about} Its full report: `sudo smartctl -a ${smartctl}`.
           runbook_url: /runbooks/SmartDiskFailing
+
+      - alert: SmartDiskGone
+        # A pool tells about its own disks, and one that was replaced there may be taken out days later.
+        for: 2m
+        expr: |-
+          time() - smart_disk_gone_timestamp_seconds < 3 * 86400
+          unless on (instance, serial) (zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))
+        condition: smart_disk_gone_timestamp_seconds
+        while: time() - smart_disk_gone_timestamp_seconds
+        identity: [job, instance, serial]
+        healthy: smart_disk_info
+        removed: |-
+          on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
+          unless on (job, instance, serial) smart_disk_gone_timestamp_seconds
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check it, and its RAID volume
+          over: >-
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared
+          action: >-
+            Reconnect or replace it. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter's
+            configuration.
+          description: A RAID controller hides that a disk has died, until the next one does.
+          runbook_url: /runbooks/SmartDiskGone
 
       - alert: SmartErrorsGrowing
         # A few old bad sectors that do not get more are no reason to replace a disk. Pending ones cannot be read now, however old.

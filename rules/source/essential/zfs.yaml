@@ -120,6 +120,14 @@ groups:
         {{ range $info }}${steps}{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
       described: >-
         {{ range $info }}The disk (${facts}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
+      # What takes the space of a pool, the largest part first.
+      holders: query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)
+      free_space: >-
+        {{ with ${holders} }}{{ with (first .).Labels -}}
+        {{ if eq .holder "snapshots" }}Delete snapshots of{{ else if eq .holder "data" }}Move data out of{{ else }}Reserve less for{{ end }}
+        {{ reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}
+      held_by: >-
+        {{- range ${holders} }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
       guids: label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")
     recorded: [percent_full, last_scrub]
@@ -212,12 +220,13 @@ groups:
           runbook_url: /runbooks/ZfsPoolUnavailable
 
       - alert: ZfsPoolStalled
-        # Disks that neither answer nor fail: the pool says ONLINE and counts no error. A healthy transaction group takes
-        # seconds to write; a minute, seen for another minute, is not just a slow disk.
+        # Disks that neither answer nor fail: the pool says ONLINE and counts no error. A slow pool may need minutes for a write too,
+        # but its requests finish. An exporter before 0.4.0 has only the time of the write.
         numbers: {seconds: 60}
         settings: {threshold: seconds, limits: {seconds: 10 to 3600 seconds for a write}}
         for: 1m
-        expr: zfs_pool_txg_syncing_seconds > ${seconds}
+        expr: (zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds) > ${seconds}
+        condition: zfs_pool_stalled_seconds > ${seconds}
         identity: [job, instance, pool]
         healthy: zfs_pool_txg_syncing_seconds
         removed: ${pool_removed}
@@ -484,6 +493,25 @@ groups:
             {{ if ${has_earlier} }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
           runbook_url: /runbooks/ZfsDeviceErrors
 
+      - alert: ZfsDiskDropped
+        # zed brings such a disk back by itself. It waits as long as the errors of the disk, which it lists.
+        for: 2m
+        expr: zfs_disk_drops
+        identity: [job, instance, pool, guid]
+        healthy: on (job, instance, pool) zfs_disk_info
+        removed: ${pool_removed}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }} was gone for a moment. Check its cable
+          over: >-
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared
+          action: >-
+            Look for the cause in `dmesg -T`. Then `zpool scrub ${pool}` ends this alert, also if you pulled the disk yourself.
+          description: A bad cable, weak power or a dying disk will drop it again.
+          runbook_url: /runbooks/ZfsDiskDropped
+
       - alert: ZfsDiskSlow
         # ZFS counts what took longer than 30 s (`zio_slow_io_ms`). A healthy disk does not do that even once.
         # It waits as long as ZfsDeviceErrors, which explains it.
@@ -649,14 +677,14 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. Delete old snapshots or add
-            disks
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. ${free_space}, or add disks
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, ${percent} % full alert cleared
           action: >-
-            See what takes up the space: `zfs list -o space -r ${pool}`. Delete the oldest snapshots first.
+            See what takes up the space: `zfs list -o space -r ${pool}`.
           description: >-
             ZFS slows down above 90 %, and writes fail when the pool is full.
+            ${held_by}
           runbook_url: /runbooks/ZfsPoolCapacity
 
       - alert: ZfsPoolFull
@@ -685,12 +713,12 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes
-            {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. Delete old snapshots now
+            {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. ${free_space} now
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared
           action: >-
-            See what takes up the space: `zfs list -o space -r ${pool}`. Delete snapshots, or files that you can
-            recreate.
+            See what takes up the space: `zfs list -o space -r ${pool}`.
           description: >-
             The pool is full, or will be within ${hours} hours at this rate. Then every write fails with "no space left on device".
+            ${held_by}
           runbook_url: /runbooks/ZfsPoolFull

@@ -38,24 +38,6 @@ groups:
         )[15m:15s])
       # More than in HostMemoryLow, because a scrape seldom sees the lowest value.
       percent_at_kill: "10"
-      # The host role and node_exporter have these with the same labels.
-      size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
-      free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
-      inodes: (node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
-      selected: '{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}'
-      watched: (node_filesystem_avail_bytes${selected} or host_filesystem_avail_bytes${selected})
-      # A file system is known by its mount point, because its device may have another name after a reboot.
-      mounts: label_replace(${size}, "alert_subject", "$1", "mountpoint", "(.*)")
-      # Of several mount points of a device, the one that its alert has already, or else `/`, or the one that the host role has.
-      one_mount: |-
-        ${mounts} * 4 and on (job, instance, alert_subject) ${open}
-        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
-        or ${mounts} * 2 and on (device, mountpoint) host_filesystem_size_bytes
-        or ${mounts}
-      unmounted: |-
-        on (job, instance) ${size}
-        unless on (job, instance, alert_subject) ${mounts}
-        unless on (job, instance, device, alert_subject) ${size}
       # NVMe disks and network cards may be numbered anew at a boot.
       chips: |-
         label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)")
@@ -75,79 +57,6 @@ groups:
         )))
     recorded: [house_machines, memory_at_kills]
     rules:
-      - alert: HostDiskFilling
-        # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
-        numbers: {gibibytes: 20, percent: 90}
-        settings:
-          limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full}
-          hint: It fires if both are reached
-        for: 1h
-        expr: |-
-          min by (job, instance, device) (
-            ${watched} / 2^30
-            and ${free} / ${size} < 1 - ${percent} / 100
-          ) < ${gibibytes}
-        condition: ${free} < ${gibibytes} * 2^30 and ${free} / ${size} < 1 - ${percent} / 100
-        while: |-
-          min by (job, instance, device) (
-            ${watched} / 2^30
-            and ${free} / ${size} < 1.1 * (1 - ${percent} / 100)
-          ) < 1.1 * ${gibibytes}
-        identity: [job, instance, device]
-        subject: ${one_mount}
-        healthy: |-
-          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free})
-          or ${open} and on (job, instance, device, alert_subject) ${free} and on (job, instance) ${size}
-        removed: ${unmounted}
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            ${current_labels}
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} is more than ${percent}% full,
-            {{ printf "%.1f" $value }} GiB left. See what is large with du
-          over: >-
-            ${current_labels}
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }}, disk space alert cleared
-          action: >-
-            ${current_labels}
-            Find where it is mounted: `findmnt {{ $labels.device }}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
-          description: >-
-            There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
-          runbook_url: /runbooks/HostDiskFilling
-
-      - alert: HostInodesLow
-        # Only file systems with a fixed number of inodes.
-        numbers: {percent: 5}
-        settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
-        for: 30m
-        expr: |-
-          100 * min by (job, instance, device) (
-            (node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free{fstype=~"ext4|f2fs"})
-            / (node_filesystem_files or host_filesystem_files)
-          ) < ${percent}
-        identity: [job, instance, device]
-        subject: ${one_mount} or 0 * node_filesystem_files
-        healthy: |-
-          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${inodes})
-          or ${open} and on (job, instance, device, alert_subject) ${inodes}
-        removed: ${unmounted}
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            ${current_labels}
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} has too many files
-            ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
-          over: >-
-            ${current_labels}
-            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }}, too many files alert cleared
-          action: >-
-            Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.
-          description: >-
-            Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-          runbook_url: /runbooks/HostInodesLow
-
       - alert: HostRebootLoop
         # Counts how often the uptime started again. The boot time itself changes whenever the clock is set.
         numbers: {reboots: 3}

@@ -104,8 +104,7 @@ groups:
             The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
           runbook_url: /runbooks/PiSoftTempLimit
 
-      # For boards that need their fan. Opt-in because the speed sensor of a Pi 5 can be wrong; the exporter reports a stalled fan
-      # only after a minute without a turn while the CPU gets warmer.
+      # For boards that need their fan. Without this rule, the alerts about heat name a fan that stands still.
       - alert: PiFanStalled
         for: 5m
         expr: rpi_fan_stalled == 1
@@ -116,13 +115,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning and the CPU gets warmer. Check its plug
+            {{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug
           over: >-
             {{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared
           action: >-
             Look at the fan. If it does not spin, check its plug and whether something blocks it.
           description: >-
-            The fan is switched on but has not turned for a minute, and the CPU is getting warmer.
+            The fan is switched on but does not turn, so the CPU may overheat.
           runbook_url: /runbooks/PiFanStalled
 
       # For a Pi 5 with the active cooler: the bootloader ignores a fan that does not spin at boot, and nothing else reports it.

@@ -22,7 +22,7 @@ const EVERYTHING: &str =
 const FOR_PACKAGES: [&str; 2] = ["systemctl reload prometheus", "gjallarhorn-exporter run "];
 
 /// The objects of the chart.
-fn render() -> Result<Vec<Value>> {
+pub(crate) fn render() -> Result<Vec<Value>> {
     let folder = temporary()?;
     let helm = Program::new("helm", provide("conda.sh", &["which", "helm"])?)
         .args(["template", "gjallarhorn"]);
@@ -36,13 +36,13 @@ fn render() -> Result<Vec<Value>> {
         .within(folder.path())
         .run(DEFAULT_TIMEOUT)?;
     let read = |name: &str| tree::read(&folder.path().join("gjallarhorn/templates").join(name));
-    let text = read("router.yaml")? + &read("monitoring.yaml")?;
+    let text = read("router.yaml")? + &read("monitoring.yaml")? + &read("exporter.yaml")?;
     Ok(yaml_serde::Deserializer::from_str(&text)
         .map(Value::deserialize)
         .collect::<Result<_, _>>()?)
 }
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
+pub(crate) fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
@@ -51,6 +51,7 @@ fn serve(router: &Router, objects: &[Value]) -> Result<Running> {
     let mut program = router.program("serve")?;
     for variable in objects
         .iter()
+        .filter(|one| one["kind"] == "StatefulSet")
         .flat_map(|one| items(&one["spec"]["template"]["spec"]["containers"][0]["env"]))
     {
         let value = match variable["valueFrom"]["fieldRef"]["fieldPath"].as_str() {

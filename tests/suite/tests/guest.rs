@@ -6,12 +6,14 @@ pub(crate) mod coverage;
 mod datasets;
 mod disks;
 mod documents;
+mod dropped;
 mod first_day;
 mod install;
 mod libzetta;
 mod read_back;
 mod record;
 mod replication;
+mod slow;
 mod smart;
 mod snapshots;
 

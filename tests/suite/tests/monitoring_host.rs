@@ -11,6 +11,7 @@ mod dmz;
 mod existing;
 mod fresh;
 mod full_disk;
+mod layouts;
 mod two;
 
 use std::time::Duration;

@@ -32,7 +32,7 @@ const DATA: [(&[&str], &str, Needs); 7] = [
         Needs::HostRole,
     ),
     (
-        &["HostDiskReadOnly"],
+        &["HostDiskReadOnly", "HostDiskMissing"],
         "host_root_filesystem_info",
         Needs::HostRole,
     ),

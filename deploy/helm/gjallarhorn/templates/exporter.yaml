@@ -68,6 +68,10 @@ spec:
             - {name: usr-lib, mountPath: /host/usr/lib, readOnly: true}
             - {name: run-systemd, mountPath: /host/run/systemd, readOnly: true}
             - {name: run-udev, mountPath: /host/run/udev, readOnly: true}
+            {{- if ne (toString .dataDisks) "false" }}
+            # Without the propagation, the pod would miss a later mount, and keep a pool or disk busy after it was unmounted.
+            - {name: rootfs, mountPath: /host/rootfs, readOnly: true, mountPropagation: HostToContainer}
+            {{- end }}
             {{- if ($.Values.smart).enabled }}
             - {name: smart, mountPath: /host/var/lib/gjallarhorn-smart, readOnly: true}
             {{- end }}
@@ -84,6 +88,9 @@ spec:
         - {name: usr-lib, hostPath: {path: /usr/lib}}
         - {name: run-systemd, hostPath: {path: /run/systemd}}
         - {name: run-udev, hostPath: {path: /run/udev}}
+        {{- if ne (toString .dataDisks) "false" }}
+        - {name: rootfs, hostPath: {path: /}}
+        {{- end }}
         {{- if ($.Values.smart).enabled }}
         - {name: smart, hostPath: {path: /var/lib/gjallarhorn-smart, type: DirectoryOrCreate}}
         {{- end }}

@@ -110,6 +110,8 @@ spec:
             - {name: usr-lib, mountPath: /host/usr/lib, readOnly: true}
             - {name: run-systemd, mountPath: /host/run/systemd, readOnly: true}
             - {name: run-udev, mountPath: /host/run/udev, readOnly: true}
+            # Without the propagation, the pod would miss a later mount, and keep a pool or disk busy after it was unmounted.
+            - {name: rootfs, mountPath: /host/rootfs, readOnly: true, mountPropagation: HostToContainer}
       volumes:
         - {name: config, configMap: {name: gjallarhorn-exporter}}
         - {name: state, hostPath: {path: /var/lib/gjallarhorn, type: DirectoryOrCreate}}
@@ -120,3 +122,4 @@ spec:
         - {name: usr-lib, hostPath: {path: /usr/lib}}
         - {name: run-systemd, hostPath: {path: /run/systemd}}
         - {name: run-udev, hostPath: {path: /run/udev}}
+        - {name: rootfs, hostPath: {path: /}}

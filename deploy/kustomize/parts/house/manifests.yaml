@@ -94,7 +94,7 @@ spec:
       name: gjallarhorn-house-watchers
       rules:
       - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}[1d])>=0
-          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
@@ -203,32 +203,6 @@ spec:
           15s)))[15m:15s])
         record: gjallarhorn:term:memory_at_kills
       - expr: |-
-          label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1-90/100)<20
-          or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostDiskFilling
-          severity: warning
-        record: gjallarhorn:check
-      - expr: label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or
-          host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files))<5)*on(job,instance,device)group_left(alert_subject)topk
-          by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4
-          and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}or
-          label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or
-          label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2
-          and on(device,mountpoint)host_filesystem_size_bytes or label_replace((node_filesystem_size_bytes
-          or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or
-          gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes
-          or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free
-          and node_filesystem_files or host_filesystem_files_free))or gjallarhorn:current{alertname="HostInodesLow"}and
-          on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files
-          or host_filesystem_files_free)
-        labels:
-          alert_group: gjallarhorn-house-hosts
-          alertname: HostInodesLow
-          severity: warning
-        record: gjallarhorn:check
-      - expr: |-
           label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=3,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
         labels:
@@ -309,8 +283,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"HostDiskFilling|HostInodesLow"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject)label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-          or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
+          gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)
+          or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
         labels:
           alert_group: gjallarhorn-house-hosts
           alert_state: removed
@@ -454,7 +428,7 @@ spec:
         record: gjallarhorn:labels
       - expr: |-
           (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-(certificates|disks|gitops|hosts|kubernetes|stores|watchers)"}+on(alertname,severity,alert_id)group_left()max
@@ -590,57 +564,6 @@ spec:
             this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
         expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"}and gjallarhorn:alert:lasted
           >= 600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostDiskFilling
-        annotations:
-          action: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
-          condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 *
-            2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes
-            or host_filesystem_size_bytes) < 1 - 90 / 100
-          description: There is still time. HostDiskFull is critical when less than 2 GiB
-            is left on the disk of the system.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
-          runbook_url: /runbooks/HostDiskFilling
-          summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
-        expr: gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted
-          >= 3600
-        labels:
-          alert_group: ""
-          alert_id: ""
-          severity: warning
-      - alert: HostInodesLow
-        annotations:
-          action: 'Find folders with many small files: `sudo du -x --inodes / | sort -n
-            | tail -20`.'
-          condition: 100 * min by (job, instance, device) ((node_filesystem_files_free{fstype=~"ext4|f2fs"}
-            or host_filesystem_files_free{fstype=~"ext4|f2fs"}) / (node_filesystem_files
-            or host_filesystem_files)) < 5
-          description: Nothing can create a file when the inodes are used up, although `df
-            -h` still shows free space.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
-            .Labels.since)}}{{end}}'
-          over: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
-          runbook_url: /runbooks/HostInodesLow
-          summary: |-
-            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
-        expr: gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted
-          >= 1800
         labels:
           alert_group: ""
           alert_id: ""

@@ -224,7 +224,7 @@ spec:
       name: gjallarhorn-watching
       rules:
       - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])>=0
-          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
@@ -252,23 +252,60 @@ spec:
         record: gjallarhorn:term:machines
       - expr: label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
         record: gjallarhorn:term:mounts
+      - expr: |-
+          host_filesystem_avail_bytes
+          or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{mountpoint!~"/|/var(/.*)?"}==1)
+        record: gjallarhorn:term:counted
       - expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes
           or host_filesystem_size_bytes)
         record: gjallarhorn:term:free_part
-      - expr: (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or
-          host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"})
-        record: gjallarhorn:term:system_space
+      - expr: |-
+          (node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free)
+          /(node_filesystem_files or host_filesystem_files)>=0
+        record: gjallarhorn:term:inodes
+      - expr: label_replace(host_filesystem_mounted==0 or host_filesystem_broken,"alert_subject","$1","mountpoint","(.*)")
+        record: gjallarhorn:term:lost
       - expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
         record: gjallarhorn:term:serials
       - expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
         record: gjallarhorn:term:assessed
       - expr: |-
-          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
-          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<10/100)<2
+          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFull
           severity: critical
+        record: gjallarhorn:check
+      - expr: |-
+          label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-90/100)<20
+          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-90/100))<1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskFilling
+          severity: warning
+        record: gjallarhorn:check
+      - expr: label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<5)*on(job,instance,device)group_left(alert_subject)topk
+          by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or
+          label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or
+          gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
+          or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or
+          gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and
+          on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or
+          gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and
+          on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostInodesLow
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join(max by(job,instance,mountpoint)(gjallarhorn:term:lost),"alert_id","/","job","instance","mountpoint")
+          or gjallarhorn:current{alertname="HostDiskMissing"}and on(job,instance,mountpoint)(host_filesystem_mounted or host_filesystem_size_bytes)
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskMissing
+          severity: warning
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")
@@ -292,8 +329,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-          or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
+          gjallarhorn:current{alertname=~"HostDiskFull|HostDiskFilling|HostInodesLow"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(instance,alert_subject)gjallarhorn:term:lost
+          or gjallarhorn:current{alertname=~"HostDiskMissing|HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)(host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device)<max by(job,instance)(smartctl_devices)
         labels:
           alert_group: gjallarhorn-hosts
           alert_state: removed
@@ -406,7 +443,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites
-          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors
+          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)gjallarhorn:term:lost
         labels:
           alert_group: gjallarhorn-house
           alert_state: removed
@@ -925,7 +962,7 @@ spec:
         record: gjallarhorn:labels
       - expr: |-
           (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max
@@ -961,7 +998,7 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
+            Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
           description: Databases and logs cannot write to a full disk. MicroK8s stops pods
@@ -971,14 +1008,85 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: full disk alert cleared'
           runbook_url: /runbooks/HostDiskFull
-          summary: '{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left
-            on the system disk, programs fail when it is full. Delete files'
+          summary: |-
+            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            {{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left on {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}}, programs fail when it is full. Delete files
         expr: gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
           alert_id: ""
           severity: critical
+      - alert: HostDiskFilling
+        annotations:
+          action: |-
+            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Remove old kernels with `sudo apt autoremove`, and none by hand.{{end}}
+          condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 *
+            2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes
+            or host_filesystem_size_bytes) < 1 - 90 / 100
+          description: Programs fail when they write to a full disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+          runbook_url: /runbooks/HostDiskFilling
+          summary: |-
+            {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than 90% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+        expr: gjallarhorn:alert:value{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and
+          gjallarhorn:alert:lasted >= 3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostInodesLow
+        annotations:
+          action: |-
+            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            Find folders with many small files: `sudo du -x --inodes {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+          condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
+          description: Nothing can create a file when the inodes are used up, although `df
+            -h` still shows free space.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: |-
+            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+          runbook_url: /runbooks/HostInodesLow
+          summary: |-
+            {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
+            {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+        expr: gjallarhorn:alert:value{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and
+          gjallarhorn:alert:lasted >= 1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: HostDiskMissing
+        annotations:
+          action: Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed
+            it on purpose, unmount it and take it out of `/etc/fstab`.
+          condition: host_filesystem_mounted == 0 or host_filesystem_broken
+          description: Programs miss its files. While it is not mounted, their new files
+            fill another disk.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskMissing",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, missing disk alert
+            cleared'
+          runbook_url: /runbooks/HostDiskMissing
+          summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} {{if $value}}gives
+            I/O errors{{else}}is not mounted{{end}}. Check its disk and cable'
+        expr: gjallarhorn:alert:value{alertname="HostDiskMissing"}and gjallarhorn:alert:lasted
+          >= 120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: HostDiskReadOnly
         annotations:
           action: Copy what you need before you reboot. Then read `sudo dmesg -T | tail
@@ -1029,7 +1137,7 @@ spec:
         annotations:
           action: |-
             {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+            Copy what you need from it ({{$labels.device}}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
           description: The file system found damaged data within the last day. Many systems
             then stop all writing, although the disk still looks writable.
@@ -1038,11 +1146,11 @@ spec:
             .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
+            {{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device)|reReplaceAll "^/$" "the system disk"}}, errors alert cleared
           runbook_url: /runbooks/DiskErrors
           summary: |-
             {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-            {{stripPort $labels.instance}}: disk {{$labels.device}} has errors, it may be read-only now. Save its data and replace it
+            {{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device)|reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
         expr: gjallarhorn:alert:value{alertname="DiskErrors"}
         labels:
           alert_group: ""
@@ -2305,7 +2413,7 @@ spec:
       name: gjallarhorn-zfs
       rules:
       - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])>=0
-          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
+          unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
@@ -2644,6 +2752,15 @@ spec:
           alertname: SmartDiskFailing
           severity: warning
         record: gjallarhorn:check
+      - expr: label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info
+          or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and
+          on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskGone"}>=120,"alert_id","/","job","instance","serial")or
+          gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartDiskGone
+          severity: warning
+        record: gjallarhorn:check
       - expr: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0
           or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk
           by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk
@@ -2715,8 +2832,9 @@ spec:
           alertname: SmartReadingOld
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1
-          unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state
+      - expr: |-
+          gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_gone_timestamp_seconds
+          or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
         labels:
           alert_group: gjallarhorn-smart
           alert_state: removed
@@ -2769,7 +2887,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_txg_syncing_seconds>60,"alert_id","/","job","instance","pool")
+          label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)>60,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2850,6 +2968,14 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
+          label_join(zfs_disk_drops,"alert_id","/","job","instance","pool","guid")
+          or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_info
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDiskDropped
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
           label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
           -on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"}>=120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
         labels:
@@ -2904,7 +3030,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1
-          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
+          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
@@ -2926,7 +3052,7 @@ spec:
         record: gjallarhorn:labels
       - expr: |-
           (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed|HostDiskFilling|HostInodesLow",alert_group=~".*(optional|house-hosts)"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max
@@ -3563,8 +3689,7 @@ spec:
       - alert: ZfsPoolFillingUp
         annotations:
           action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, delete old snapshots,
-            or order disks.'
+            .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, or order disks.'
           condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
           description: |-
             {{$labels.pool}} has been growing for days, and every write fails when it is full.
@@ -3588,7 +3713,7 @@ spec:
         annotations:
           action: |-
             Check that there is a good backup of the disk ({{$labels.name}}). Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_failing == 1
           description: |-
             Disks that report this often stop within days or weeks.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
@@ -3607,11 +3732,32 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: SmartDiskGone
+        annotations:
+          action: 'Reconnect or replace it. If you removed it on purpose, list {{$labels.serial}}
+            under `smart: ignore:` in the exporter''s configuration.'
+          condition: smart_disk_gone_timestamp_seconds
+          description: A RAID controller hides that a disk has died, until the next one
+            does.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), missing disk alert
+            cleared'
+          runbook_url: /runbooks/SmartDiskGone
+          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) is gone, it
+            may be dead. Check it, and its RAID volume'
+        expr: gjallarhorn:alert:value{alertname="SmartDiskGone"}and gjallarhorn:alert:lasted
+          >= 120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: SmartErrorsGrowing
         annotations:
           action: |-
             Check the backup, then test the disk ({{$labels.name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
             > 0
           description: |-
@@ -3677,7 +3823,7 @@ spec:
         annotations:
           action: |-
             Plan to replace the disk ({{$labels.name}}). Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+            connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: 100 * smart_disk_wear_ratio >= 90
           description: |-
             This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
@@ -3812,7 +3958,7 @@ spec:
         annotations:
           action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then
             reseat or power-cycle the disk that is named there.
-          condition: zfs_pool_txg_syncing_seconds > 60
+          condition: zfs_pool_stalled_seconds > 60
           description: The disks of {{$labels.pool}} neither answer nor report an error,
             so `zpool status` still says ONLINE. Programs that write to the pool hang.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolStalled",alert_id=%q})`
@@ -3987,6 +4133,26 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: ZfsDiskDropped
+        annotations:
+          action: Look for the cause in `dmesg -T`. Then `zpool scrub {{reReplaceAll "^(.*
+            .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk yourself.
+          condition: zfs_disk_drops
+          description: A bad cable, weak power or a dying disk will drop it again.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskDropped",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), dropped disk alert
+            cleared'
+          runbook_url: /runbooks/ZfsDiskDropped
+          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}}
+            was gone for a moment. Check its cable'
+        expr: gjallarhorn:alert:value{alertname="ZfsDiskDropped"}and gjallarhorn:alert:lasted
+          >= 120
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: ZfsDiskSlow
         annotations:
           action: |-
@@ -4083,17 +4249,20 @@ spec:
       - alert: ZfsPoolCapacity
         annotations:
           action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool}}`. Delete the oldest snapshots first.'
+            .*)$" "''$1''" $labels.pool}}`.'
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
-          description: ZFS slows down above 90 %, and writes fail when the pool is full.
+          description: |-
+            ZFS slows down above 90 %, and writes fail when the pool is full.
+            {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, 90 % full alert
             cleared'
           runbook_url: /runbooks/ZfsPoolCapacity
-          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}}
-            % full. Delete old snapshots or add disks'
+          summary: |-
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels -}}
+            {{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}}, or add disks
         expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"}and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -4103,19 +4272,20 @@ spec:
       - alert: ZfsPoolFull
         annotations:
           action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool}}`. Delete snapshots, or files that you can recreate.'
+            .*)$" "''$1''" $labels.pool}}`.'
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
-          description: The pool is full, or will be within 12 hours at this rate. Then every
-            write fails with "no space left on device".
+          description: |-
+            The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+            {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, almost full alert
             cleared'
           runbook_url: /runbooks/ZfsPoolFull
-          summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}}
-            % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. Delete
-            old snapshots now'
+          summary: |-
+            {{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. {{with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{with (first .).Labels -}}
+            {{if eq .holder "snapshots"}}Delete snapshots of{{else if eq .holder "data"}}Move data out of{{else}}Reserve less for{{end}} {{reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset}}{{end}}{{else}}Free space{{end}} now
         expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"}and gjallarhorn:alert:lasted
           >= 300
         labels:

@@ -20,15 +20,6 @@ pub(crate) fn needed(config: &Config, root: &Path) -> Vec<Right> {
     for (target, folder) in
         locations.filter(|(_, location)| location.starts_with('/') && !location.contains('\n'))
     {
-        if ["/home", "/root"]
-            .iter()
-            .any(|home| Path::new(&folder).starts_with(home))
-        {
-            rights.push(Right::new(
-                "ProtectHome=read-only",
-                format!("the backup {target} is in {folder}"),
-            ));
-        }
         for group in closed_to_others(root, &folder)
             .into_iter()
             .filter_map(|id| groups.name(id))

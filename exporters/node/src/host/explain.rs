@@ -7,7 +7,7 @@ use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::{ago, bytes};
 
 use super::exporter::Readings;
-use super::filesystems::{Filesystem, Part};
+use super::filesystems::{Filesystem, Found, Part};
 use super::network::Card;
 
 pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp) -> String {
@@ -26,11 +26,16 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
         } else {
             "Other disks"
         };
-        section(
-            title,
-            *taken,
-            filesystems.all.iter().map(filesystem).collect(),
-        );
+        let mut rows: Vec<_> = filesystems.all.iter().map(filesystem).collect();
+        for (point, is_mounted) in &filesystems.asked_for {
+            if !is_mounted {
+                rows.push((
+                    point,
+                    "NOT MOUNTED, although /etc/fstab lists it".to_owned(),
+                ));
+            }
+        }
+        section(title, *taken, rows);
     }
     if let Some((taken, kernel)) = &readings.kernel {
         let memory = format!("{} of {} free", bytes(kernel.usable), bytes(kernel.memory));
@@ -57,9 +62,13 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
 }
 
 fn filesystem(filesystem: &Filesystem) -> (&str, String) {
-    let space = match filesystem.space {
-        Some(space) => format!("{} of {} free", bytes(space.available), bytes(space.size)),
-        None => "space NOT WATCHED: the exporter cannot measure this directory".to_owned(),
+    let space = match filesystem.found {
+        Found::Space(space) => format!("{} of {} free", bytes(space.available), bytes(space.size)),
+        Found::MeantReadOnly => "read-only, so its space is not watched".to_owned(),
+        Found::Broken => "GIVES I/O ERRORS, or its disk is gone".to_owned(),
+        Found::Unknown => {
+            "space NOT WATCHED: the exporter cannot measure this directory".to_owned()
+        }
     };
     let state = if filesystem.became_read_only == Some(true) {
         ", HAS BECOME READ-ONLY"

@@ -22,7 +22,8 @@ families! {
 
     /// Always 1. The type of the file system at `/`. If it is ZFS, its space is that of its pool.
     pub(crate) ROOT = gauge "host_root_filesystem_info" None [fstype];
-    /// The size of a local file system. One with several mount points is listed once.
+    /// The size of a local file system. One with several mount points is listed once, and one
+    /// that is meant to be read-only is left out.
     pub(crate) SIZE = gauge "host_filesystem_size_bytes" Bytes [device, fstype, mountpoint];
     /// The space that users other than root can still write to.
     pub(crate) AVAILABLE = gauge "host_filesystem_avail_bytes" Bytes [device, fstype, mountpoint];
@@ -34,6 +35,12 @@ families! {
     /// if it has been read-only since the exporter first saw it, and `/etc/fstab` does not list it.
     pub(crate) BECAME_READ_ONLY = gauge "host_filesystem_became_readonly" None [device, fstype, mountpoint];
 
+    /// Whether a local file system is mounted that `/etc/fstab` lists without `noauto` or an
+    /// automount.
+    pub(crate) MOUNTED = gauge "host_filesystem_mounted" None [mountpoint];
+    /// 1 if a file system is mounted, but gives I/O errors or has lost its device. No sample
+    /// otherwise.
+    pub(crate) BROKEN = gauge "host_filesystem_broken" None [mountpoint];
     /// Always 1. A network card and its hardware address.
     pub(crate) CARD = gauge "host_network_info" None [device, address];
     /// What a network card has received.

@@ -1,5 +1,7 @@
-//! The space of local file systems, and whether they have become read-only.
+//! The space of local file systems, and whether they have become read-only or are gone. The rules,
+//! the wall and the dashboards watch every file system that has samples here.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io;
 use std::os::unix::fs::MetadataExt as _;
@@ -9,16 +11,21 @@ use gjallarhorn_host::mounts::{self, Entry};
 use gjallarhorn_host::root::Root;
 use gjallarhorn_metrics::Snapshot;
 use gjallarhorn_service::{Failure, FailureKind};
+use nix::errno::Errno;
 use nix::sys::stat::makedev;
 use nix::sys::statfs::{BTRFS_SUPER_MAGIC, statfs};
 use nix::sys::statvfs::{Statvfs, statvfs};
 
-use super::families::{AVAILABLE, BECAME_READ_ONLY, INODES, INODES_FREE, ROOT, SIZE};
+use super::families::{
+    AVAILABLE, BECAME_READ_ONLY, BROKEN, INODES, INODES_FREE, MOUNTED, ROOT, SIZE,
+};
 use super::{SERIES_LIMIT, parse};
 use crate::parse::fstab;
 
 /// A node of Kubernetes has thousands of mounts.
 const LIMIT_BYTES: usize = 8 << 20;
+/// Where the chart's pod has all directories of the host, below the few that the other roles read.
+const ALL_OF_HOST: &str = "rootfs";
 
 /// Each part has a poll of its own, so that a USB disk that hangs does not hide a full system disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,15 +48,28 @@ pub(super) struct Filesystems {
     /// The type of `/`, in the part of the system.
     root_type: Option<String>,
     pub(super) all: Vec<Filesystem>,
+    /// The mount points that fstab asks for, and whether each is mounted.
+    pub(super) asked_for: BTreeMap<String, bool>,
 }
 
 #[derive(Clone)]
 pub(super) struct Filesystem {
     pub(super) entry: Entry,
-    /// `None` if this process cannot see or measure it.
-    pub(super) space: Option<Space>,
+    pub(super) found: Found,
     /// `None` if it is read-only, and nothing shows whether that is intended.
     pub(super) became_read_only: Option<bool>,
+}
+
+/// What came of measuring a file system.
+#[derive(Clone, Copy)]
+pub(super) enum Found {
+    Space(Space),
+    /// It cannot fill up, and an image is full by design.
+    MeantReadOnly,
+    /// It gives I/O errors, or its device is gone.
+    Broken,
+    /// This process cannot see or measure it.
+    Unknown,
 }
 
 #[derive(Clone, Copy)]
@@ -75,42 +95,86 @@ pub(super) fn read(
             .rfind(|entry| entry.mount.point == "/")
             .map(|entry| entry.mount.kind.clone());
     }
+    let is_of_part = |point: &str| parse::is_of_system(point) == (part == Part::System);
+    for (point, kind) in fstab::permanent_mounts(&fstab) {
+        if is_of_part(&point) && parse::is_on_disk(&kind) && !parse::is_hidden(&point, &mounts) {
+            let is_mounted = is_mounted(root, &point, &mounts);
+            found.asked_for.insert(point, is_mounted);
+        }
+    }
     for entry in parse::local(&mounts) {
-        if parse::is_of_system(&entry.mount.point) != (part == Part::System) {
+        if !is_of_part(&entry.mount.point) {
             continue;
         }
-        let space = match measure(root, entry) {
-            Ok(space) => space,
-            Err(error) if matches!(error.kind, FailureKind::Absent | FailureKind::Denied) => None,
-            Err(error) => {
-                failure = Some(error);
-                None
-            }
-        };
         let became_read_only = became_read_only(entry, &fstab, before);
+        let is_meant_read_only = entry.has_option("ro") && became_read_only != Some(true);
+        // The space of `/` shows that the role can measure at all.
+        let measured = if is_meant_read_only && entry.mount.point != "/" {
+            Ok(Found::MeantReadOnly)
+        } else {
+            measure(root, entry)
+        };
         found.all.push(Filesystem {
             entry: entry.clone(),
-            space,
+            found: *measured.as_ref().unwrap_or(&Found::Unknown),
             became_read_only,
         });
+        failure = measured.err().or(failure);
     }
     Ok((found, failure))
 }
 
-/// `None` if the mount point leads to another file system, as in a container or below a later
-/// mount.
-fn measure(root: &Root, entry: &Entry) -> Result<Option<Space>, Failure> {
-    let measure_at = |path: &str| {
-        let place = root.place(Path::new(path));
-        space_at(&place, entry).map_err(|error| Failure::io("measure", &place, error))
+/// Whether something is mounted at a mount point of fstab, which may be a link.
+fn is_mounted(root: &Root, point: &str, mounts: &[Entry]) -> bool {
+    let is_listed = |point: &str| mounts.iter().any(|entry| entry.mount.point == point);
+    let leads_there = |root: &Root| {
+        let end = root.end_of(point.trim_start_matches('/'));
+        end.is_ok_and(|end| is_listed(&end))
     };
-    match measure_at(entry.mount.point.trim_start_matches('/'))? {
-        // A pod has the host's /etc, and not its root directory.
-        None if entry.mount.point == "/" => measure_at("etc"),
-        space => Ok(space),
-    }
+    is_listed(point)
+        || leads_there(root)
+        || leads_there(&Root::new(&root.place(Path::new(ALL_OF_HOST))))
 }
 
+fn measure(root: &Root, entry: &Entry) -> Result<Found, Failure> {
+    let point = Path::new(entry.mount.point.trim_start_matches('/'));
+    let mut paths = vec![point.to_owned(), Path::new(ALL_OF_HOST).join(point)];
+    // A pod without all directories of the host still has its /etc.
+    if entry.mount.point == "/" {
+        paths.push("etc".into());
+    }
+    for place in paths.iter().map(|path| root.place(path)) {
+        match space_at(&place, entry) {
+            // Most file systems answer from memory after their disk has dropped off.
+            Ok(Some(_)) if has_lost_device(root, entry) => return Ok(Found::Broken),
+            Ok(Some(space)) => return Ok(Found::Space(space)),
+            Ok(None) => {}
+            Err(error) if error.raw_os_error() == Some(Errno::EIO as i32) => {
+                return Ok(Found::Broken);
+            }
+            Err(error) => {
+                let failure = Failure::io("measure", &place, error);
+                if !matches!(failure.kind, FailureKind::Absent | FailureKind::Denied) {
+                    return Err(failure);
+                }
+            }
+        }
+    }
+    Ok(Found::Unknown)
+}
+
+/// Whether the kernel lists block devices, and not that of this file system.
+fn has_lost_device(root: &Root, entry: &Entry) -> bool {
+    let (major, minor) = entry.device;
+    let devices = root.place(Path::new("sys/dev/block"));
+    let own = fs::symlink_metadata(devices.join(format!("{major}:{minor}")));
+    // Btrfs and overlays have the major number 0, which no device has.
+    major != 0
+        && own.is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
+        && fs::read_dir(devices).is_ok_and(|mut others| others.next().is_some())
+}
+
+/// `None` if the place is on another file system, as in a container or below a later mount.
 fn space_at(place: &Path, entry: &Entry) -> io::Result<Option<Space>> {
     let is_there = match entry.mount.kind.as_str() {
         // Each subvolume has a device number of its own.
@@ -165,15 +229,21 @@ impl Filesystems {
         if let Some(kind) = &self.root_type {
             samples.push(&ROOT, [kind], true);
         }
+        for (point, is_mounted) in &self.asked_for {
+            samples.push(&MOUNTED, [point], *is_mounted);
+        }
         for Filesystem {
             entry: Entry { mount, .. },
-            space,
+            found,
             became_read_only,
         } in &self.all
         {
             let labels = [mount.source.as_str(), &mount.kind, &mount.point];
             samples.push_some(&BECAME_READ_ONLY, labels, *became_read_only);
-            let Some(space) = space else { continue };
+            if matches!(found, Found::Broken) {
+                samples.push(&BROKEN, [&mount.point], true);
+            }
+            let Found::Space(space) = found else { continue };
             samples.push(&SIZE, labels, space.size);
             samples.push(&AVAILABLE, labels, space.available);
             if space.inodes > 0 {

@@ -76,6 +76,18 @@ pub fn local(mounts: &[Entry]) -> Vec<&Entry> {
     chosen.into_values().collect()
 }
 
+/// Whether a line of fstab with this type is about a local disk.
+pub(super) fn is_on_disk(kind: &str) -> bool {
+    ON_DISK.contains(&kind) || ["auto", "ntfs", "ntfs-3g"].contains(&kind)
+}
+
+/// Whether the sandbox of this process hides a directory, with what is mounted there.
+pub(super) fn is_hidden(point: &str, mounts: &[Entry]) -> bool {
+    mounts.iter().any(|Entry { mount, .. }| {
+        mount.root.contains("/inaccessible/") && Path::new(point).starts_with(&mount.point)
+    })
+}
+
 fn is_wanted(Entry { mount, .. }: &Entry) -> bool {
     // The volumes of Kubernetes have VolumeFull, and change with each pod.
     if mount.point.contains("/kubelet/") {

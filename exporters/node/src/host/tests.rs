@@ -162,6 +162,42 @@ fn only_a_file_system_that_should_be_writable_becomes_read_only() {
 }
 
 #[test]
+fn what_fstab_mounts_for_good_must_be_mounted() {
+    let fstab = "\
+PARTUUID=1 / ext4 defaults 0 1
+LABEL=ssd /var/openebs/ ext4 defaults,nofail
+LABEL=ssd /var/openebs ext4 defaults,nofail
+  UUID=2\t/my\\040films auto
+UUID=3 /link xfs defaults\r
+UUID=4 /home/anna ext4 defaults
+#UUID=5 /old ext4 defaults
+UUID=6 /stick vfat noauto,user
+UUID=7 /usb ext4 nofail,x-systemd.automount
+UUID=8 none swap sw
+odin:/tank /mnt/nas nfs defaults
+tmpfs /scratch tmpfs defaults";
+    let mounts = "1 0 179:2 / / rw - ext4 /dev/root rw
+2 1 8:1 / /srv/data rw - xfs /dev/sda1 rw
+3 1 0:25 /systemd/inaccessible/dir /home ro - tmpfs tmpfs rw";
+    let machine = Machine::new();
+    std::os::unix::fs::symlink("/srv/data", machine.root.path().join("link")).unwrap();
+    let mut samples = machine.samples(
+        &[("etc/fstab", fstab), ("proc/1/mountinfo", mounts)],
+        "host_filesystem_mounted{mountpoint=",
+    );
+    samples.sort();
+    assert_eq!(
+        samples,
+        [
+            r#""/"} 1"#,
+            r#""/link"} 1"#,
+            r#""/my films"} 0"#,
+            r#""/var/openebs"} 0"#
+        ]
+    );
+}
+
+#[test]
 fn only_cards_are_counted_and_a_link_that_is_down_has_no_speed() {
     let machine = Machine::new();
     for (name, file, speed) in [

@@ -1,7 +1,7 @@
-//! `/etc/fstab`: the lines that turn swap on at boot, and which file systems should be writable.
-//! Format: fstab(5).
+//! `/etc/fstab`: the lines that turn swap on at boot, and which file systems should be mounted and
+//! writable. Format: fstab(5).
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use gjallarhorn_host::octal;
 
@@ -63,6 +63,40 @@ pub fn is_writable(bytes: &[u8], point: &str) -> Option<bool> {
                 .any(|option| option == b"ro"),
         )
     })
+}
+
+/// The mount point and the type of each file system that is mounted at boot and stays mounted.
+pub(crate) fn permanent_mounts(bytes: &[u8]) -> Vec<(String, String)> {
+    const NOT_PERMANENT: [&[u8]; 3] = [
+        b"noauto",
+        b"x-systemd.automount",
+        b"comment=systemd.automount",
+    ];
+    let mount = |line: &[u8]| {
+        let mut fields = line
+            .split(u8::is_ascii_whitespace)
+            .filter(|field| !field.is_empty());
+        let what = fields.next()?;
+        let point = octal::unescape(fields.next()?);
+        let kind = octal::unescape(fields.next().unwrap_or(b"auto"));
+        let mut options = fields
+            .next()
+            .unwrap_or_default()
+            .split(|byte| *byte == b',');
+        if what.starts_with(b"#")
+            || !point.starts_with('/')
+            || options.any(|option| NOT_PERMANENT.contains(&option))
+        {
+            return None;
+        }
+        // Without a slash at its end, as in the kernel's list.
+        let point: PathBuf = Path::new(&point).components().collect();
+        Some((point.to_string_lossy().into_owned(), kind))
+    };
+    bytes
+        .split(|byte| *byte == b'\n')
+        .filter_map(mount)
+        .collect()
 }
 
 /// The device in the first field. A tag such as `UUID=…` becomes the path of the link that udev
@@ -128,6 +162,7 @@ mod tests {
         #[test]
         fn anything_is_read_without_a_panic(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
             swap_entries(&bytes).iter().for_each(|entry| drop(device(&entry.what)));
+            prop_assert!(permanent_mounts(&bytes).iter().all(|(point, _)| point.starts_with('/')));
         }
 
         #[test]

@@ -1,4 +1,4 @@
-//! The poll for the cooling: fans, cooling devices, and the trip points that drive them.
+//! The poll for the cooling: fans, cooling devices, and the critical trip point.
 //!
 //! `gpio_fan` has no tachometer. It reports its highest speed or 0, so its rpm is left out.
 
@@ -37,15 +37,6 @@ pub(crate) struct Cooling {
     detectors: BTreeMap<String, StallDetector>,
 }
 
-/// Trip points: temperatures at which the kernel does something, °C.
-#[derive(Clone, Copy, Debug, Default)]
-struct Trips {
-    /// The temperature at which the board switches itself off.
-    critical: Option<f64>,
-    /// The lowest trip point that drives a fan, plus its hysteresis.
-    threshold: Option<f64>,
-}
-
 impl Cooling {
     pub(crate) fn new(pi: Arc<Pi>) -> Cooling {
         Cooling {
@@ -58,13 +49,7 @@ impl Cooling {
         self.pi.check_board()?;
         let (machine, mut summary) = (&self.pi.machine, ReadSummary::default());
         let zone = summary.add(machine.cpu_zone());
-        let celsius = zone
-            .as_ref()
-            .and_then(|zone| summary.add(value(&zone.join("temp"), sysfs::celsius)))
-            .flatten();
-        let trips = zone
-            .map(|zone| trips(&zone, &mut summary))
-            .unwrap_or_default();
+        let critical = zone.and_then(|zone| critical_trip(&zone, &mut summary));
         let mut fans = fans(machine, &mut summary);
         let coolers = coolers(machine, &mut summary);
         let expected = coolers.as_ref().map(|coolers| expected(machine, coolers));
@@ -74,8 +59,7 @@ impl Cooling {
             let reading = FanReading {
                 rpm: fan.rpm,
                 duty: fan.duty,
-                celsius,
-                threshold: trips.threshold,
+                ..FanReading::default()
             };
             fan.stalled = self
                 .detectors
@@ -89,7 +73,7 @@ impl Cooling {
             fans,
             coolers,
             expected,
-            critical: trips.critical,
+            critical,
         });
         self.pi.results.put(FAN, "", now, samples);
         summary.result()?;
@@ -170,38 +154,16 @@ fn expected(machine: &Machine, coolers: &[Cooler]) -> bool {
     is_driven || (has_node && !is_off)
 }
 
-/// Reads the trip points. They are identified by their type, because their numbers differ between
-/// kernels.
-fn trips(zone: &Path, summary: &mut ReadSummary) -> Trips {
-    let mut trips = Trips::default();
+/// The temperature at which the board switches itself off, °C. Its trip point is found by its type,
+/// because the numbers differ between kernels.
+fn critical_trip(zone: &Path, summary: &mut ReadSummary) -> Option<f64> {
     for number in 0..MAX_TRIPS {
         let file = |what: &str| zone.join(format!("trip_point_{number}_{what}"));
-        let Ok(kind) = bounded::read_text(&file("type"), 64) else {
-            break;
-        };
-        let celsius = summary.add(value(&file("temp"), sysfs::celsius)).flatten();
-        match (kind.trim(), celsius) {
-            ("critical", Some(celsius)) => trips.critical = Some(celsius),
-            ("active", Some(celsius)) => {
-                let celsius = celsius + hysteresis(&file("hyst"));
-                trips.threshold = Some(
-                    trips
-                        .threshold
-                        .map_or(celsius, |lowest| lowest.min(celsius)),
-                );
-            }
-            _ => {}
+        if bounded::read_text(&file("type"), 64).ok()?.trim() == "critical" {
+            return summary.add(value(&file("temp"), sysfs::celsius)).flatten();
         }
     }
-    trips
-}
-
-/// The hysteresis of a trip point, 0 if it has none.
-fn hysteresis(path: &Path) -> f64 {
-    value(path, sysfs::degrees)
-        .ok()
-        .filter(|degrees| (0.0..100.0).contains(degrees))
-        .unwrap_or_default()
+    None
 }
 
 #[cfg(test)]

@@ -45,6 +45,26 @@ impl Dataset {
         Some(own.saturating_add(self.layers))
     }
 
+    /// The bytes of its present data, with the layers that are not watched.
+    pub(super) fn data_bytes(&self) -> u64 {
+        let own = self.properties.space.used_by_dataset.unwrap_or(0);
+        own.saturating_add(self.layers)
+    }
+
+    /// The bytes that destroying all its snapshots would free.
+    pub(super) fn snapshot_bytes(&self) -> u64 {
+        self.properties.space.used_by_snapshots.unwrap_or(0)
+    }
+
+    /// The bytes that are set aside for it and not used. Those of `reservation` count only in the
+    /// used space of its parent.
+    pub(super) fn reserved_bytes(&self) -> u64 {
+        let space = self.properties.space;
+        let reservation = space.reservation.unwrap_or(0);
+        let unused = reservation.saturating_sub(space.used.unwrap_or(reservation));
+        unused.saturating_add(space.used_by_refreservation.unwrap_or(0))
+    }
+
     /// The part of each quota that is used, by the name of the property. What its `refreservation`
     /// sets aside can still be written.
     #[expect(clippy::cast_precision_loss, reason = "a ratio")]

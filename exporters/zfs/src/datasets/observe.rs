@@ -10,8 +10,8 @@ use crate::families as f;
 const SERIES_OF_DATASET: usize = 20;
 /// So many datasets that cannot be used are named for each reason. All of them are counted.
 const NAMED: usize = 100;
-/// The series that count datasets.
-const COUNTS: usize = 5;
+/// The series that count datasets, or add up their space.
+const COUNTS: usize = 8;
 
 /// The samples of a pool's datasets. `missed` is `None` if it is not known which could be used
 /// before the boot.
@@ -36,11 +36,41 @@ pub(super) fn listing(
             .iter()
             .for_each(|reason| unusable(pool, missed, *reason, &mut out));
     }
+    holders(pool, all, &mut out);
     for dataset in shown {
         space(pool, dataset, &mut out);
         state(pool, dataset, &mut out);
     }
     out.finish()
+}
+
+/// What takes the space of the pool.
+fn holders(pool: &str, all: &Listing, out: &mut SnapshotBuilder) {
+    let Some(root) = all.datasets.iter().find(|one| one.name == pool) else {
+        return;
+    };
+    let sum = |bytes: fn(&Dataset) -> u64| {
+        let each = all.datasets.iter().map(bytes);
+        each.fold(0, u64::saturating_add)
+    };
+    let holders: [(&str, fn(&Dataset) -> u64); 3] = [
+        ("data", Dataset::data_bytes),
+        ("snapshots", Dataset::snapshot_bytes),
+        ("reservations", Dataset::reserved_bytes),
+    ];
+    let known = holders.iter().map(|(_, bytes)| sum(*bytes));
+    // Advice from a small part of the pool could be wrong.
+    if known.fold(0, u64::saturating_add) < root.properties.space.used.unwrap_or(u64::MAX) / 2 {
+        return;
+    }
+    for (holder, bytes) in holders {
+        let largest = all.datasets.iter().max_by_key(|one| bytes(one));
+        if let Some(largest) = largest
+            && bytes(largest) > 0
+        {
+            out.push(&f::POOL_HELD, [pool, holder, &largest.name], sum(bytes));
+        }
+    }
 }
 
 fn unusable(pool: &str, missed: &[(&Dataset, Reason)], reason: Reason, out: &mut SnapshotBuilder) {

@@ -94,6 +94,13 @@ fn advice(report: &Report, out: &mut String) {
             disk.name, disk.guid
         );
     }
+    for (disk, advice) in all().filter(|(_, advice)| advice.earlier.drops > 0) {
+        let _ = writeln!(
+            out,
+            "  dropped     {} (guid {}): was away for a moment ({}×)",
+            disk.name, disk.guid, advice.earlier.drops
+        );
+    }
     if let Some(action) = all().find_map(|(_, advice)| advice.for_pool.as_ref()) {
         let _ = writeln!(out, "  first       {action}");
     }

@@ -103,7 +103,7 @@ fn is_outdated(
 }
 
 /// Whether the last scan wrote to this disk. Otherwise it was the resilver of another disk.
-fn was_written(disk: &Vdev) -> bool {
+pub(super) fn was_written(disk: &Vdev) -> bool {
     disk.stats
         .as_ref()
         .and_then(|stats| stats.scan_processed)

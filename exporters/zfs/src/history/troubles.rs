@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{History, Present};
 
+/// The resilver of a disk that came back begins within so many seconds.
+const RESILVER_DELAY: u64 = 120;
+
 /// What went wrong with a device.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -17,6 +20,13 @@ pub(crate) struct Damage {
     pub(crate) errors: u64,
     /// ZFS called it FAULTED or DEGRADED.
     pub(crate) fault: bool,
+    /// How often it was away for a moment.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) drops: u64,
+}
+
+fn is_zero(count: &u64) -> bool {
+    *count == 0
 }
 
 /// The record of a device. A device without damage has none.
@@ -55,22 +65,27 @@ impl Damage {
             // A pool does not depend on its cache.
             fault: matches!(stats.state?, VdevState::Faulted | VdevState::Degraded)
                 && device.class != Class::Cache,
+            drops: 0,
         })
+    }
+
+    fn add(&mut self, other: Damage) {
+        self.errors = self.errors.saturating_add(other.errors);
+        self.fault |= other.fault;
+        self.drops = self.drops.saturating_add(other.drops);
     }
 }
 
 impl Trouble {
     /// Keeps what ZFS no longer shows, although nobody has cleared it.
     fn carry(&mut self) {
-        let shown = std::mem::take(&mut self.shown);
-        self.earlier.errors = self.earlier.errors.saturating_add(shown.errors);
-        self.earlier.fault |= shown.fault;
+        self.earlier.add(std::mem::take(&mut self.shown));
     }
 
-    fn update(&mut self, device: &Vdev, scans: [Option<u64>; 2]) {
-        let (Some(state), Some(mut now)) = (device.state(), Damage::of(device)) else {
-            return;
-        };
+    /// Returns what the record had, if lower counters have ended it.
+    fn update(&mut self, device: &Vdev, scans: [Option<u64>; 2]) -> Option<Damage> {
+        let state = device.state()?;
+        let mut now = Damage::of(device)?;
         self.is_idle = device.class == Class::Spare;
         // No scrub reads such a device, and its counters say nothing about the disk.
         if self.is_idle
@@ -81,7 +96,7 @@ impl Trouble {
         {
             self.carry();
             self.scans = scans;
-            return;
+            return None;
         }
         // A failed disk is often taken offline before it is pulled.
         now.fault |= self.shown.fault && state == VdevState::Offline;
@@ -90,10 +105,15 @@ impl Trouble {
             self.scans = scans;
         }
         let [_, scrub] = scans;
-        if was_cleared || scrub.is_some() && !self.scans.contains(&scrub) {
+        let mut cleared = None;
+        if was_cleared {
+            self.carry();
+            cleared = Some(std::mem::take(&mut self.earlier));
+        } else if scrub.is_some() && !self.scans.contains(&scrub) {
             self.earlier = Damage::default();
         }
         self.shown = now;
+        cleared
     }
 
     fn has_failed(&self) -> bool {
@@ -111,6 +131,13 @@ impl History {
         // In a report that could only be read in part, the time of the import or a disk may be
         // missing.
         let is_whole = report.problems.is_empty();
+        let mut dropped = BTreeSet::new();
+        if is_whole {
+            let drops = self.recent.drops.entry(pool).or_default();
+            dropped = drops.find(report, moment.now);
+        }
+        let cleared = &mut self.recent.cleared;
+        cleared.retain(|_, (at, _)| moment.now.abs_diff(*at) <= RESILVER_DELAY);
         let mut present = BTreeSet::new();
         for device in report
             .vdevs()
@@ -133,7 +160,16 @@ impl History {
                 trouble.carry();
             }
             (trouble.pool, trouble.import) = (pool, import.clone());
-            trouble.update(device, scans);
+            if let Some(damage) = trouble.update(device, scans) {
+                cleared.insert(guid, (moment.now, damage));
+            }
+            if dropped.contains(&guid) {
+                // It was the drop that reset the counters, and not `zpool clear`.
+                let (_, lost) = cleared.remove(&guid).unwrap_or_default();
+                trouble.earlier.add(lost);
+                trouble.earlier.drops = trouble.earlier.drops.saturating_add(1);
+                trouble.scans = scans;
+            }
             if trouble.earlier != before {
                 trouble.changed = moment.now;
             }

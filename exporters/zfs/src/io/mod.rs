@@ -2,6 +2,7 @@
 //! dedup table. All are in the pool status, so they need no request of their own.
 
 pub(crate) mod slowdown;
+pub(crate) mod stall;
 #[cfg(test)]
 mod tests;
 

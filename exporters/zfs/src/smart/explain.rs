@@ -32,6 +32,20 @@ pub(super) fn text(readings: Result<&Readings, &Failure>, now: u64) -> String {
         .disks
         .iter()
         .for_each(|one| disk(one, now, &mut out));
+    for gone in readings
+        .gone
+        .iter()
+        .filter(|one| one.missed_since().is_some())
+    {
+        let _ = writeln!(out, "\nDisk {}", gone.name);
+        line("is", &format!("{}, {}", gone.model, gone.serial), &mut out);
+        let seen = format!(
+            "last seen {} as {}",
+            since(gone.last_seen, now),
+            gone.device
+        );
+        line("GONE", &seen, &mut out);
+    }
     if !readings.unused_keys.is_empty() {
         let keys = listed(readings.unused_keys.iter().map(String::as_str));
         let _ = writeln!(

@@ -94,8 +94,12 @@ impl Smart {
             .inspect_err(|_| self.results.clear(TIMER, ""))?;
         self.results.found(true);
         let disks: Vec<Parsed> = readings.disks.into_iter().map(parsed).collect();
-        self.results
-            .put(TIMER, "", now, observe::samples(&disks, seconds));
+        self.results.put(
+            TIMER,
+            "",
+            now,
+            observe::samples(&disks, &readings.gone, seconds),
+        );
         let failures = || {
             disks
                 .iter()

@@ -21,6 +21,9 @@ families! {
     pub READ = gauge "smart_disk_read_timestamp_seconds" Seconds [serial];
     /// When the timer first found the disk.
     pub FIRST_SEEN = gauge "smart_disk_first_seen_timestamp_seconds" Seconds [serial];
+    /// When the timer first missed a disk that was read before and is not on USB. No sample once it
+    /// is back, a new disk has appeared, or `ignore` lists it.
+    pub(crate) GONE = gauge "smart_disk_gone_timestamp_seconds" Seconds [serial, name];
     /// 1 if the disk reports a problem other than heat.
     pub FAILING = gauge "smart_disk_failing" None [serial];
     /// 1 for each problem that the disk reports; no sample for the others.

@@ -15,8 +15,11 @@ const SERIES_LIMIT: usize = 5000;
 pub(super) type Parsed = (Disk, Result<Option<Reading>, Failure>);
 
 /// The samples of all disks at `now`, in seconds since 1970.
-pub(super) fn samples(disks: &[Parsed], now: u64) -> Snapshot {
+pub(super) fn samples(disks: &[Parsed], gone: &[Disk], now: u64) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
+    for disk in gone {
+        samples.push_some(&f::GONE, [&disk.serial, &disk.name], disk.missed_since());
+    }
     for (disk, reading) in disks {
         let Disk {
             serial,

@@ -92,6 +92,31 @@ pub(super) struct Disk {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) has_failed_attribute: bool,
     pub(super) errors: BTreeMap<String, Growth>,
+    /// How many errors its ATA log has counted, and how many of them were failed reads.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) logged: Option<(u64, u64)>,
+    /// Whether it is expected to stay.
+    #[serde(default, skip_serializing_if = "Stay::is_free")]
+    pub(super) stay: Stay,
+}
+
+/// Whether a disk may go.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Stay {
+    /// It is on USB, was never read, or was replaced or excused.
+    #[default]
+    Free,
+    /// It is built in.
+    Fixed,
+    /// It was built in, and the run at this time has not found it.
+    Missed(u64),
+}
+
+impl Stay {
+    fn is_free(&self) -> bool {
+        *self == Stay::Free
+    }
 }
 
 #[derive(Deserialize)]
@@ -188,8 +213,19 @@ impl Disk {
                 if pending > 0 && (self.is_scsi || reading.errors.is_empty()) {
                     reading.errors.entry(Errors::Pending).or_insert(pending);
                 }
+                if let Some((_, failed @ 1..)) = self.logged {
+                    reading.errors.entry(Errors::Read).or_insert(failed);
+                }
                 Ok(Some(reading))
             }
+        }
+    }
+
+    /// Since when it is missed.
+    pub(super) fn missed_since(&self) -> Option<u64> {
+        match self.stay {
+            Stay::Missed(since) => Some(since),
+            Stay::Free | Stay::Fixed => None,
         }
     }
 
@@ -205,7 +241,18 @@ impl Disk {
 
     /// Takes a reading, which was parsed from `output`.
     pub(super) fn take(&mut self, reading: &Reading, output: String, now: u64) {
-        for (kind, count) in &reading.errors {
+        let mut counts = reading.errors.clone();
+        // Many SATA disks have no attribute for failed reads. One that is only missing in this
+        // reading must not be replaced by another count.
+        let has_attribute = counts.contains_key(&Errors::Read)
+            || self.logged.is_none() && self.errors.contains_key(Errors::Read.word());
+        let (seen, failed) = self.logged.unwrap_or_default();
+        if !has_attribute && let Some((count, new)) = parse::failed_reads(&output, seen) {
+            let failed = failed.saturating_add(new);
+            self.logged = Some((count, failed));
+            counts.insert(Errors::Read, failed);
+        }
+        for (kind, count) in &counts {
             self.errors
                 .entry(kind.word().to_owned())
                 .or_insert_with(|| Growth::new(*count))
@@ -215,7 +262,7 @@ impl Disk {
         let missing = self
             .errors
             .iter_mut()
-            .filter(|(kind, _)| reading.errors.keys().all(|read| read.word() != *kind));
+            .filter(|(kind, _)| counts.keys().all(|read| read.word() != *kind));
         missing.for_each(|(_, growth)| growth.keep(now));
         self.has_failed_test = reading.has_failed_test.unwrap_or(self.has_failed_test);
         self.has_failed_attribute =

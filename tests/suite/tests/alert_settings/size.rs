@@ -46,8 +46,13 @@ fn bytes(helm: &str, groups: &Groups) -> Result<usize> {
 fn the_rules_fit_beside_those_of_the_addon() -> Result<()> {
     // The rules of kube-prometheus-stack 45.5.0, with all its groups on, rounded up.
     const ADDON: usize = 130_000;
+    // The same with the values that the chart has for the addon.
+    const ADDON_WITH_VALUES: usize = 100_000;
     let helm = helm()?;
-    for (settings, limit) in [("alerts: {}", 310_000), ("house: all", OPERATOR - ADDON)] {
+    for (settings, limit) in [
+        ("alerts: {}", OPERATOR * 9 / 10 - ADDON),
+        ("house: all", OPERATOR - ADDON_WITH_VALUES),
+    ] {
         let groups = of_chart(&helm, settings)?;
         let bytes = bytes(&helm, &groups)?;
         println!("{settings}: {bytes} bytes");

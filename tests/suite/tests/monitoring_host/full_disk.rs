@@ -58,7 +58,7 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     };
     NAMES
         .iter()
-        .try_for_each(|name| home.phone(&["🔴", name, "left on the system disk"]))?;
+        .try_for_each(|name| home.phone(&["🔴", name, "left on /var/data"]))?;
     ensure!(
         home.discord
             .messages()
@@ -82,7 +82,7 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     home.says(
         "curl -s '127.0.0.1:19193/wall?part=1'",
         0,
-        &["disk 100", "RAM ", "load ", "MB/s"],
+        &["/var/data 100", "RAM ", "load ", "MB/s"],
     )?;
 
     // The host role takes over.

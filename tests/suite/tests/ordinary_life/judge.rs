@@ -65,7 +65,7 @@ impl Fault {
         let things: &[&str] = match &self.kind {
             Kind::DiskErrors(device) => &[device],
             Kind::Degraded | Kind::NoRedundancy => &["pool tank"],
-            Kind::DiskFull => &["system disk", "full disk"],
+            Kind::DiskFull => &["left on /var/data", "full disk"],
             Kind::Off => &["exporter"],
             Kind::Drained => &["drained"],
             Kind::Crashing => &["kubelite", "API server"],

@@ -1,4 +1,4 @@
-//! The system disk, memory, load and network traffic on the tile of a host. Alerts give the tile
+//! The fullest disk, memory, load and network traffic on the tile of a host. Alerts give the tile
 //! its colour.
 
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use crate::api::prometheus::Series;
 const NUMBERS: [(&str, &str, Option<&str>); 4] = [
     (
         "disk",
-        "1 - (host_filesystem_avail_bytes{mountpoint=~\"/|/var(/.*)?\"} / host_filesystem_size_bytes \
+        "1 - (host_filesystem_avail_bytes / host_filesystem_size_bytes \
          or on (instance) node_filesystem_avail_bytes{mountpoint=\"/\"} / node_filesystem_size_bytes)",
         Some("host_filesystem_avail_bytes{mountpoint=\"/\"}"),
     ),
@@ -31,23 +31,31 @@ const NUMBERS: [(&str, &str, Option<&str>); 4] = [
     ),
 ];
 
-/// One series for each host and number, with its name in the label `number`.
+/// One series for each host, number and file system, with its name in the label `number`.
 pub(super) fn query() -> String {
     let part = |(name, now, known): (&str, &str, Option<&str>)| {
         let missed = known.map(|known| {
-            format!(" or NaN * group by (instance) (last_over_time({known}[{KNOWN_FOR}s]))")
+            format!(" or on (instance) NaN * group by (instance) (last_over_time({known}[{KNOWN_FOR}s]))")
         });
         format!(
-            "label_replace(max by (instance) ({now}){}, \"number\", \"{name}\", \"\", \"\")",
+            "label_replace(max by (instance, mountpoint) ({now}){}, \"number\", \"{name}\", \"\", \"\")",
             missed.unwrap_or_default()
         )
     };
     NUMBERS.map(part).join(" or ")
 }
 
-/// The numbers by host and name. `NaN` is one that Prometheus had, and does not have now.
+/// The numbers by host and name.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Basics(BTreeMap<String, BTreeMap<String, f64>>);
+pub(super) struct Basics(BTreeMap<String, BTreeMap<String, Number>>);
+
+#[derive(Clone, Debug)]
+struct Number {
+    /// `NaN` if Prometheus had it, and does not have it now.
+    value: f64,
+    /// Its name, or the mount point of a disk other than that of the system.
+    title: String,
+}
 
 impl Basics {
     /// From the response to [`query`].
@@ -63,20 +71,22 @@ impl Basics {
                 metric.get("number"),
                 value.parse(),
             ) {
-                // Two ports of one host are one tile.
-                let kept = basics
-                    .0
-                    .entry(host)
-                    .or_default()
-                    .entry(name.clone())
-                    .or_insert(value);
-                *kept = kept.max(value);
+                let title = match metric.get("mountpoint") {
+                    Some(point) if point != "/" => point.clone(),
+                    _ => name.clone(),
+                };
+                let numbers = basics.0.entry(host).or_default();
+                // A tile has the worst of all file systems, and of all ports of its host.
+                let is_worse = |kept: &Number| kept.value.is_nan() || value > kept.value;
+                if numbers.get(name).is_none_or(is_worse) {
+                    numbers.insert(name.clone(), Number { value, title });
+                }
             }
         }
         basics
     }
 
-    fn numbers(&self, tile: &Tile) -> Option<&BTreeMap<String, f64>> {
+    fn numbers(&self, tile: &Tile) -> Option<&BTreeMap<String, Number>> {
         self.0
             .get(&tile.name)
             .filter(|_| tile.kind == Kind::Host && !tile.is_down())
@@ -84,22 +94,22 @@ impl Basics {
 
     pub(super) fn lacks_a_number(&self, tile: &Tile) -> bool {
         self.numbers(tile)
-            .is_some_and(|numbers| numbers.values().any(|value| !value.is_finite()))
+            .is_some_and(|numbers| numbers.values().any(|one| !one.value.is_finite()))
     }
 
     pub(super) fn words(&self, tile: &Tile) -> Vec<String> {
         let Some(numbers) = self.numbers(tile) else {
             return Vec::new();
         };
-        let words = |name: &str, value: f64| match name {
+        let words = |name: &str, Number { value, title }: &Number| match name {
             _ if !value.is_finite() => format!("{name} unknown"),
             "load" => format!("load {value:.1}"),
             "network" => format!("net {:.0}\u{a0}MB/s", value / 1e6),
-            _ => format!("{name} {:.0}\u{a0}%", value * 100.0),
+            _ => format!("{title} {:.0}\u{a0}%", value * 100.0),
         };
         NUMBERS
             .iter()
-            .filter_map(|(name, ..)| Some(words(name, *numbers.get(*name)?)))
+            .filter_map(|(name, ..)| Some(words(name, numbers.get(*name)?)))
             .collect()
     }
 }

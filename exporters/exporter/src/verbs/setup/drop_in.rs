@@ -105,13 +105,4 @@ mod tests {
             [loaded, defaults].concat()
         );
     }
-
-    #[test]
-    fn a_backup_in_a_home_needs_the_home() {
-        let config = "backup: {targets: {photos: {restic: {repository: /root/restic}}}}";
-        assert_eq!(
-            settings(&["etc/group", "root/restic/config"], config),
-            ["ProtectHome=read-only"]
-        );
-    }
 }

@@ -240,7 +240,7 @@ fn one_invalid_trip_point_or_line_affects_no_other_value() {
     stage.rounds(at(0));
     assert_eq!(
         (stage.state_of(FAN), stage.state_of(PMIC)),
-        ("malformed", "malformed")
+        ("ok", "malformed")
     );
     let page = stage.page(at(0));
     assert_eq!(value(&page, "rpi_fan_rpm{fan=\"pwmfan\"}"), Some("1468"));

@@ -99,10 +99,6 @@ fn the_fan_on_the_io_board_of_a_compute_module_is_seen_to_stall() {
         stage.machine.write(&format!("{FAN_CHIP}/{file}"), content);
     }
     for step in 0..8 {
-        stage.machine.write(
-            "sys/class/thermal/thermal_zone0/temp",
-            &format!("{}", 78_000 + 1000 * step),
-        );
         stage.round(FAN, at(step * 15)).unwrap();
     }
     let page = stage.page(at(106));

@@ -129,3 +129,29 @@ fn a_volume_of_kubernetes_is_named_and_a_destroyed_one_is_gone() {
     lock(&host.kernel.0).datasets.pop_last();
     assert!(!listed(&stage, 120).contains(volume));
 }
+
+#[test]
+fn what_holds_the_space_of_a_pool_is_named_with_its_largest_dataset() {
+    let host = Host::new();
+    host.change("tank", |one| one.space.used = Some(1000));
+    for (name, data, snapshots, reservation) in
+        [("a", 1, 0, 265), ("b", 9, 20, 300), ("c", 40, 5, 0)]
+    {
+        host.create(&format!("tank/{name}"), |one| {
+            one.space.used = Some(data + snapshots);
+            one.space.used_by_dataset = Some(data);
+            one.space.used_by_snapshots = Some(snapshots);
+            one.space.reservation = Some(reservation);
+        });
+    }
+    assert_eq!(
+        samples(&listed(&host.start("{limit: 1}"), 0), "zfs_pool_held_bytes"),
+        [
+            "holder=\"data\",dataset=\"tank/c\"} 50",
+            "holder=\"reservations\",dataset=\"tank/b\"} 535",
+            "holder=\"snapshots\",dataset=\"tank/b\"} 25"
+        ]
+    );
+    let page = listed(&host.start("{exclude: [tank/b]}"), 0);
+    assert_eq!(samples(&page, "zfs_pool_held_bytes"), [""; 0]);
+}

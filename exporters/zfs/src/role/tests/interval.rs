@@ -147,3 +147,31 @@ fn a_changed_state_starts_a_round() {
     stage.page(at(30));
     assert!(!stage.nudged(), "the state of the new report");
 }
+
+#[test]
+fn the_scrape_that_sees_a_new_state_gets_its_report() {
+    let (root, stage) = failures::reported();
+    stage.page(at(0));
+    let state = root.path().join("proc/spl/kstat/zfs/tank/state");
+    fs::write(state, "DEGRADED\n").unwrap();
+    let role = Arc::clone(&stage.role);
+    let old = role.last_report("tank").unwrap();
+    let poll = std::thread::spawn(move || {
+        let report = Report {
+            state: Some(PoolState::Degraded),
+            pool: old.pool.clone(),
+            disks: Vec::new(),
+            advice: Vec::new(),
+            conditions: old.conditions.clone(),
+            slowdown: old.slowdown.clone(),
+            forecast: old.forecast.clone(),
+            ..*old
+        };
+        assert!(role.nudge.wait(Duration::from_secs(60)));
+        std::thread::sleep(REPORT_WAIT / 20);
+        role.report("tank", report);
+    });
+    let page = stage.page(at(15));
+    poll.join().unwrap();
+    assert!(page.contains("zfs_pool_redundancy_remaining{"), "{page}");
+}

@@ -70,6 +70,9 @@ const NOT_RECORDED: &[&str] = &[
     // A sequential rebuild and a removal are over in a moment on small disks.
     "zfs_rebuild_progress_ratio",
     "zfs_removal_progress_ratio",
+    // These need more than one report, or datasets.
+    "zfs_disk_drops",
+    "zfs_pool_held_bytes",
     // These recordings have no block devices.
     "zfs_disk_size_bytes",
     // They have only whole disks, and none that is faulted.

@@ -2,7 +2,7 @@
 
 use gjallarhorn_host::testing::put;
 
-use super::returning_disk::change;
+use super::returning_disk::{VDEV_SCAN_PROCESSED, change};
 use super::*;
 
 const REMOVED: u64 = 3;
@@ -44,6 +44,7 @@ impl Host {
         change(&mut report, "vdev_stats", |words| {
             if words[1] == REMOVED {
                 (words[1], words[20]) = (state, errors);
+                words[VDEV_SCAN_PROCESSED] = if self.scan[0] == 2 { 4096 } else { 0 };
             }
         });
         change(&mut report, "scan_stats", |words| {
@@ -130,4 +131,57 @@ fn a_file_clears_only_what_happened_before_it_was_touched() {
         host.earlier(ONLINE, 0);
         assert_eq!(host.has_failed_disk(), stays);
     }
+}
+
+const OFFLINE: u64 = 2;
+const DROPS: &str = "zfs_disk_drops{";
+
+impl Host {
+    fn drops(&self) -> String {
+        let page = self.stage.page(at(0));
+        let lines = page.lines().filter(|line| line.starts_with(DROPS));
+        lines.filter_map(|line| line.rsplit(' ').next()).collect()
+    }
+}
+
+#[test]
+fn a_disk_that_was_away_for_a_moment_keeps_its_record_and_is_told() {
+    // What a report has seen between the errors and the resilver.
+    for between in [None, Some(ONLINE), Some(REMOVED)] {
+        let mut host = Host::with(ONLINE, 33).reboot("second");
+        assert_eq!(host.earlier(ONLINE, 18), "online 33");
+        if let Some(state) = between {
+            host.earlier(state, 0);
+        }
+        host.scan = [2, 2, 700];
+        for _ in 0..3 {
+            assert_eq!(host.earlier(ONLINE, 0), "online 51", "{between:?}");
+            assert_eq!(host.drops(), "1", "{between:?}");
+        }
+        let mut host = host.reboot("third");
+        host.earlier(ONLINE, 0);
+        host.scan = [2, 1, 800];
+        host.earlier(ONLINE, 0);
+        assert_eq!(host.drops(), "2", "{between:?}");
+        host.scan = [1, 2, 900];
+        assert_eq!(host.earlier(ONLINE, 0) + &host.drops(), "");
+    }
+}
+
+#[test]
+fn a_resilver_that_a_person_has_caused_is_no_drop() {
+    for state in [OFFLINE, FAULTED] {
+        let mut host = Host::with(ONLINE, 0);
+        host.earlier(state, 0);
+        host.earlier(ONLINE, 0);
+        for result in [1, 2] {
+            host.scan = [2, result, 700];
+            host.earlier(ONLINE, 0);
+            assert_eq!(host.drops(), "", "{state}");
+        }
+    }
+    let mut host = Host::with(ONLINE, 0).reboot("second");
+    host.scan = [2, 2, 700];
+    host.earlier(ONLINE, 0);
+    assert_eq!(host.drops(), "", "after an import");
 }

@@ -10,7 +10,7 @@ const LEFT: &str = "zfs_pool_redundancy_remaining{pool=\"tank\"}";
 /// Indexes and values in the arrays of the kernel.
 const VDEV_STATE: usize = 1;
 const VDEV_AUX: usize = 2;
-const VDEV_SCAN_PROCESSED: usize = 26;
+pub(super) const VDEV_SCAN_PROCESSED: usize = 26;
 const REMOVED: u64 = 3;
 const ONLINE: u64 = 7;
 const RESILVER: u64 = 2;

@@ -107,6 +107,29 @@ pub(super) fn has_failed_attribute(output: Output) -> Option<bool> {
     })
 }
 
+/// How many errors the log has counted, and how many of those after the first `seen` were failed
+/// reads (UNC). `None` without a log.
+pub(super) fn failed_reads(output: Output, seen: u64) -> Option<(u64, u64)> {
+    if output.says("Error Log Structure error: invalid SMART checksum") {
+        return None;
+    }
+    let log = output.ata_smart_error_log?.summary?;
+    let count = log.count?;
+    let mut new = log.table;
+    new.retain(|error| error.error_number > Some(seen));
+    let listed = new.len();
+    // After a bad cable (ICRC), the other bits of the register mean nothing.
+    new.retain(|error| {
+        error.error_description.contains("UNC") && !error.error_description.contains("ICRC")
+    });
+    // The errors that are no longer listed count only if all listed ones are of this kind.
+    if listed > 0 && new.len() == listed {
+        Some((count, count.saturating_sub(seen)))
+    } else {
+        Some((count, new.len() as u64))
+    }
+}
+
 /// The count in an attribute. Its raw value can hold several numbers; smartctl prints the count
 /// first, as in `8 (0 2)`.
 fn count(attribute: &Attribute) -> Option<u64> {

@@ -176,6 +176,17 @@ pub(super) fn has_failed_attribute(text: &str) -> Option<bool> {
     ata::has_failed_attribute(output(text).ok()?)
 }
 
+/// How many errors the ATA log in the same output has counted, and how many failed reads are among
+/// those after the first `seen`.
+pub(super) fn failed_reads(text: &str, seen: u64) -> Option<(u64, u64)> {
+    ata::failed_reads(output(text).ok()?, seen)
+}
+
+/// Whether the output says that the disk does not accept commands. It is stopped, or dead.
+pub(super) fn is_not_ready(text: &str) -> bool {
+    output(text).is_ok_and(|output| output.says("device is NOT READY"))
+}
+
 impl From<Unread> for Answer {
     fn from(unread: Unread) -> Answer {
         Answer {

@@ -25,6 +25,7 @@ pub(super) struct Output {
     pub(super) power_on_time: Option<PowerOn>,
     pub(super) ata_smart_attributes: Option<Table<Attribute>>,
     pub(super) ata_smart_self_test_log: Option<BTreeMap<String, Table<AtaTest>>>,
+    pub(super) ata_smart_error_log: Option<ErrorLogs>,
     pub(super) ata_device_statistics: Option<Statistics>,
     pub(super) endurance_used: Option<Endurance>,
     pub(super) nvme_smart_health_information_log: Option<NvmeHealth>,
@@ -115,6 +116,27 @@ pub(super) struct PowerOn {
 pub(super) struct Table<T> {
     #[serde(default = "Vec::new")]
     pub(super) table: Vec<T>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct ErrorLogs {
+    pub(super) summary: Option<ErrorLog>,
+}
+
+/// The table has the last five errors.
+#[derive(Deserialize)]
+pub(super) struct ErrorLog {
+    pub(super) count: Option<u64>,
+    #[serde(default)]
+    pub(super) table: Vec<LoggedError>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct LoggedError {
+    pub(super) error_number: Option<u64>,
+    /// Such as `Error: UNC at LBA = …`.
+    #[serde(default)]
+    pub(super) error_description: String,
 }
 
 #[derive(Deserialize)]

@@ -3,6 +3,7 @@
 //! says.
 
 mod finding;
+mod gone;
 mod pages;
 mod parsing;
 mod sleeping;

@@ -39,7 +39,7 @@ fn the_counts_follow_a_disk_to_another_letter_and_not_to_the_next_disk() {
     machine.run(0);
     machine.unplug("sda");
     assert_eq!(
-        (machine.run(600), machine.samples("smart_disk")),
+        (machine.run(600), machine.samples("smart_disk_errors")),
         ("Disks: none".to_owned(), vec![])
     );
     machine.plug("sda", &hard_disk("SECOND-HAND", 500));

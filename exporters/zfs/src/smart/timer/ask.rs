@@ -65,11 +65,17 @@ pub(super) fn is_named(key: &DiskKey, device: &Device, known: Option<&Disk>) -> 
         device.identity.slot.as_ref(),
         device.kind.as_ref(),
     ];
-    names
-        .into_iter()
-        .chain([known.map(|disk| &disk.serial)])
-        .flatten()
-        .any(|name| *name == key.0 || crate::identity::printed(name) == key.0)
+    names.into_iter().flatten().any(|name| is_name(key, name))
+        || known.is_some_and(|disk| is_serial(key, disk))
+}
+
+/// Whether `key` is the serial number of this disk.
+pub(super) fn is_serial(key: &DiskKey, disk: &Disk) -> bool {
+    is_name(key, &disk.serial)
+}
+
+fn is_name(key: &DiskKey, name: &str) -> bool {
+    name == key.0 || crate::identity::printed(name) == key.0
 }
 
 impl Run<'_> {

@@ -27,6 +27,7 @@ pub(super) struct Device {
     pub(super) blocks: Vec<String>,
     /// Whether it is a stick or a card.
     pub(super) is_removable: bool,
+    pub(super) is_usb: bool,
     /// Whether the kernel has suspended it. To open it would wake it.
     pub(super) is_suspended: bool,
 }
@@ -79,9 +80,12 @@ fn block_device(root: &Root, name: &str, identity: &Identity, boot: &str) -> Dev
         (Some(serial), None) => serial.clone(),
         (None, _) => format!("{boot} {name} {}", file("diskseq")),
     };
+    let place = root.end_of(&format!("sys/class/block/{name}/device"));
+    let slot = identity.slot.as_deref().unwrap_or_default();
     Device {
         name: name.to_owned(),
         key,
+        is_usb: place.is_ok_and(|place| place.contains("/usb")) || slot.contains("-usb"),
         path: format!("/dev/{name}"),
         kind: None,
         identity: identity.clone(),

@@ -3,8 +3,8 @@
 use super::ask::{Outcome, Run};
 use super::devices::Device;
 use crate::disks::{Bays, Identity, Names};
-use crate::smart::parse::{Answer, Unread};
-use crate::smart::readings::{Disk, State};
+use crate::smart::parse::{self, Answer, Unread};
+use crate::smart::readings::{Disk, State, Stay};
 
 /// What is known of a disk after this run.
 pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[Disk]) -> Disk {
@@ -28,9 +28,13 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
         // A disk that could not be read is not well because it was not asked.
         Outcome::Left(State::Idle, _) if disk.state == State::Failed => {}
         Outcome::Left(state, why) => (disk.state, disk.why) = (state, why),
-        Outcome::Asked(answer, output, kind) => {
+        Outcome::Asked(mut answer, output, kind) => {
             let is_guess = kind.is_some() && device.kind.is_none();
             disk.kind = kind;
+            // No pool or file system would tell that a member of a RAID volume has died.
+            if device.kind.is_some() && disk.read.is_some() && parse::is_not_ready(&output) {
+                answer.reading = Err(Unread::Failed("it is NOT READY, and may be dead".into()));
+            }
             take(&mut disk, *answer, output, is_guess, run.now);
             if [State::Read, State::Unsupported].contains(&disk.state) {
                 disk.answered = Some((run.now, device.traffic(run.root)));
@@ -38,6 +42,8 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
         }
     }
     disk.medium = disk.medium.or(device.identity.medium);
+    let is_fixed = disk.read.is_some() && !device.is_removable && !device.is_usb;
+    disk.stay = if is_fixed { Stay::Fixed } else { Stay::Free };
     let kind = disk
         .kind
         .as_ref()

@@ -4,6 +4,7 @@
 mod ask;
 mod devices;
 mod merge;
+mod missed;
 mod smartctl;
 
 use std::fs;
@@ -20,7 +21,7 @@ use super::config::Config;
 use super::parse::{self, Scan};
 use super::readings::{self, Disk, FILE, Readings, State, VERSION};
 use crate::disks::Bays;
-use ask::{Outcome, Run, is_named};
+use ask::{Outcome, Run, is_named, is_serial};
 use devices::Device;
 pub(super) use smartctl::Tools;
 
@@ -83,15 +84,12 @@ pub(super) fn run_with(
                 now,
             },
             bays,
-            &earlier,
+            &mut earlier,
             &mut readings,
         )
     });
     readings.error = read.err();
-    earlier.retain(|disk| {
-        now.abs_diff(disk.last_seen) < MEMORY
-            && readings.disks.iter().all(|new| new.serial != disk.serial)
-    });
+    earlier.retain(|disk| now.abs_diff(disk.last_seen) < MEMORY);
     earlier.truncate(if readings.error.is_some() {
         DISKS_LIMIT
     } else {
@@ -134,10 +132,11 @@ fn scan(tools: &dyn Tools) -> Result<Scan, String> {
     })
 }
 
+/// Leaves in `earlier` the disks that are gone.
 fn read_all(
     run: &Run<'_>,
     bays: &Bays,
-    earlier: &[Disk],
+    earlier: &mut Vec<Disk>,
     readings: &mut Readings,
 ) -> Result<(), String> {
     let devices = devices::all(
@@ -188,6 +187,7 @@ fn read_all(
             || disks
                 .iter()
                 .any(|(device, disk)| is_named(key, device, Some(disk)))
+            || earlier.iter().any(|disk| is_serial(key, disk))
     };
     readings.unused_keys = run
         .config
@@ -196,6 +196,8 @@ fn read_all(
         .map(|key| key.0.clone())
         .collect();
     readings.disks = merge::named(disks, &devices, bays);
+    earlier.retain(|old| readings.disks.iter().all(|new| new.serial != old.serial));
+    missed::update(run, earlier, &readings.disks, &devices);
     Ok(())
 }
 

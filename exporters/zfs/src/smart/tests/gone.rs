@@ -1,0 +1,119 @@
+//! Disks that disappear, and failed reads that only the log of errors has.
+
+use super::*;
+
+/// A volume of four disks behind a PERC, after one run.
+fn perc() -> Machine {
+    let mut machine = Machine::new();
+    machine.write("sys/class/scsi_host/host0/proc_name", "megaraid_sas\n");
+    machine.block("sda", "0:2:0:0", "volume");
+    (0..4).for_each(|number| machine.member(number, &format!("SAS0000{number}")));
+    machine.run(0);
+    machine
+}
+
+impl Machine {
+    fn member(&self, number: u32, serial: &str) {
+        let output = sas(&json!({ "serial_number": serial }));
+        self.answers(&format!("megaraid,{number}"), &output);
+    }
+
+    fn lose(&self, name: &str) {
+        lock(&self.disks).remove(name).unwrap();
+    }
+
+    /// The serial numbers of the missed disks after the next run.
+    fn missed(&mut self) -> Vec<String> {
+        self.use_disk("sda");
+        self.run(600);
+        let samples = self.samples("smart_disk_gone_timestamp_seconds{serial=\"");
+        let serials = samples.iter().filter_map(|line| line.split('"').next());
+        serials.map(str::to_owned).collect()
+    }
+}
+
+#[test]
+fn a_member_of_a_volume_is_missed_until_it_is_back_replaced_or_ignored() {
+    let ends: [fn(&mut Machine); 4] = [
+        |machine| machine.member(2, "SAS00002"),
+        |machine| machine.member(2, "SAS00009"),
+        |machine| machine.member(7, "SAS00009"),
+        |machine| machine.config = "ignore: [SAS00002]",
+    ];
+    for end in ends {
+        let mut machine = perc();
+        machine.lose("megaraid,2");
+        assert_eq!(machine.missed(), ["SAS00002"]);
+        assert!(machine.explain().contains("GONE        last seen"));
+        // Neither a reboot nor a run that fails ends it.
+        machine.write("proc/sys/kernel/random/boot_id", "second");
+        let version = machine.version.take();
+        machine.try_run(600).unwrap_err();
+        machine.version = version;
+        assert_eq!(machine.missed(), ["SAS00002"]);
+        end(&mut machine);
+        assert_eq!(machine.missed(), [""; 0]);
+        assert!(!machine.explain().contains("no disk of this host"));
+    }
+}
+
+#[test]
+fn one_new_disk_replaces_one() {
+    let mut machine = perc();
+    machine.lose("megaraid,1");
+    machine.lose("megaraid,2");
+    machine.member(2, "SAS00009");
+    assert_eq!(machine.missed(), ["SAS00001"]);
+}
+
+#[test]
+fn a_usb_disk_and_an_ignored_one_are_not_missed_and_replace_none() {
+    let mut machine = perc();
+    machine.plug("sdb", &hard_disk("SATA0001", 0));
+    machine.missed();
+    machine.unplug("sdb");
+    machine.block("sdc", "usb2/9:0:0:0", "USB00001");
+    machine.answers("sdc", &hard_disk("USB00001", 0));
+    assert_eq!(machine.missed(), ["SATA0001"]);
+    machine.unplug("sdc");
+    machine.config = "ignore: ['megaraid,3']";
+    assert_eq!(machine.missed(), ["SATA0001"]);
+}
+
+#[test]
+fn a_member_that_is_not_ready_is_not_asleep() {
+    let mut machine = perc();
+    let answer = refusal(2, "device is NOT READY (e.g. spun down, busy)");
+    machine.answers("megaraid,2", &answer);
+    machine.missed();
+    assert_eq!(
+        machine.samples("smart_disk_state{serial=\"SAS00002\","),
+        ["state=\"failed\"} 1"]
+    );
+}
+
+#[test]
+fn new_unc_entries_are_read_errors_and_those_of_a_cable_are_not() {
+    let mut machine = Machine::new();
+    machine.plug("sda", &hard_disk("SATA0001", 0));
+    let [unc, cable] = ["UNC", "ICRC, ABRT"];
+    for (count, newest, wanted) in [
+        (170, vec![unc; 5], ["170", "0"]),
+        (170, vec![unc; 5], ["170", "0"]),
+        (200, vec![cable; 5], ["170", "0"]),
+        (202, vec![unc, cable, cable, cable, cable], ["171", "1"]),
+        (432, vec![unc; 5], ["401", "231"]),
+    ] {
+        let entry = |(age, kind): (u64, &str)| json!({"error_number": count - age, "error_description": format!("Error: {kind} at LBA = 0x00000000 = 0")});
+        let table: Vec<Value> = (0..).zip(newest).map(entry).collect();
+        let mut output = hard_disk("SATA0001", 0);
+        output["ata_smart_error_log"] = json!({"summary": {"count": count, "table": table}});
+        machine.answers("sda", &output);
+        machine.missed();
+        let read = |name| machine.samples(&format!("{name}{{serial=\"SATA0001\",kind=\"read\"}} "));
+        assert_eq!(
+            [read("smart_disk_errors"), read("smart_disk_errors_new")].concat(),
+            wanted
+        );
+    }
+}

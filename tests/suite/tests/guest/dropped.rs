@@ -1,0 +1,82 @@
+//! What `zpool status` does not show: a disk that left for five seconds, and what fills a pool.
+
+use super::*;
+
+const DISK: &str = "/dev/disk/by-id/wwn-0x5000c500a0000009";
+const ERRORS: &str = "zpool status -p usb | awk '/a0000009/ { print $5 }'";
+
+fn drop_for_five_seconds(guest: &Guest) -> Result<()> {
+    guest.scenario(&["pull", "9"])?;
+    guest.shell("dd if=/dev/urandom of=/usb/more bs=1M count=1 conv=fsync status=none; sleep 5")?;
+    guest.scenario(&["push", "9"])?;
+    guest.shell(
+        "until zpool list -H -o health usb | grep -q ONLINE && zpool status usb | grep -q 'scan: resilvered'; do sleep 1; done",
+    )?;
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
+fn a_disk_that_leaves_for_five_seconds_keeps_its_record_and_is_told() -> Result<()> {
+    let odin = ExporterGuest::start(|guest| guest.scenario(&["usb"]))?;
+    let (guest, world) = (&odin.guest, World::start(odin.port, "odin")?);
+    // Too few for zed to take the disk out.
+    guest.shell(&format!(
+        "zinject -d {DISK} -e corrupt -T read -f 5 usb; until [ $({ERRORS}) -gt 0 ]; do zpool scrub -w usb; done; zinject -c all"
+    ))?;
+    let errors: f64 = guest.shell(ERRORS)?.trim().parse()?;
+    odin.wait_for_sample("zfs_vdev_errors_total", &["a0000009", "checksum"], |now| {
+        now >= errors
+    })?;
+
+    // No report sees this drop.
+    guest.shell("kill -STOP $(pgrep -o -x gjallarhorn-exp)")?;
+    drop_for_five_seconds(guest)?;
+    ensure!(
+        guest.shell(ERRORS)?.trim() == "0",
+        "ZFS has kept the errors"
+    );
+    guest.shell("kill -CONT $(pgrep -o -x gjallarhorn-exp)")?;
+    odin.wait_for_sample("zfs_disk_drops", &["a0000009"], |drops| drops > 0.0)?;
+    let kept = odin
+        .page()?
+        .need("zfs_disk_earlier_errors", &["a0000009"])?;
+    ensure!(kept >= errors, "{kept} of {errors} errors are left");
+    let is_told = |message: &Message| {
+        message.rang() && message.everything().contains("was gone for a moment")
+    };
+    let message = world
+        .discord
+        .wait_for_message("the drop", RULE_TIMEOUT, is_told)?;
+    ensure!(
+        message.everything().contains("zpool scrub usb"),
+        "{}",
+        message.everything()
+    );
+
+    drop_for_five_seconds(guest)?;
+    odin.wait_for_sample("zfs_disk_drops", &["a0000009"], |drops| drops > 1.0)?;
+    guest.scenario(&["scrub", "usb"])?;
+    let is_over = |now: &Message| now.id == message.id && now.content().starts_with('✅');
+    world
+        .discord
+        .wait_for_message("the end", RULE_TIMEOUT, is_over)?;
+    no_forbidden_calls(&odin)
+}
+
+#[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
+fn a_pool_that_is_full_of_reservations_is_not_told_to_delete() -> Result<()> {
+    let odin = ExporterGuest::start(|guest| guest.scenario(&["full"]))?;
+    let world = World::start(odin.port, "odin")?;
+    let is_full = |message: &Message| message.content().contains("% full");
+    let message = world
+        .discord
+        .wait_for_message("the full pool", 2 * RULE_TIMEOUT, is_full)?;
+    let text = message.everything();
+    ensure!(
+        text.contains("Reserve less for small/reserved") && !text.contains("Delete"),
+        "{text}"
+    );
+    Ok(())
+}
