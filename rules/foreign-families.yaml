@@ -61,6 +61,10 @@ families:
     from: node_exporter
     version: 1.5.0
     labels: {job: any, instance: any, device: any, fstype: any, mountpoint: any}
+  - name: node_filesystem_readonly
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, device: any, fstype: any, mountpoint: any}
   - name: node_filesystem_size_bytes
     from: node_exporter
     version: 1.5.0

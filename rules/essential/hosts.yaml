@@ -34,7 +34,9 @@ groups:
   - record: gjallarhorn:term:counted
     expr: |-
       host_filesystem_avail_bytes
-      or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{mountpoint!~"/|/var(/.*)?"}==1)
+      or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{device=~"/dev/loop.+"}==1)
+  - record: gjallarhorn:term:system_space
+    expr: (gjallarhorn:term:counted and(node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}or host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
   - record: gjallarhorn:term:free_part
     expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)
   - record: gjallarhorn:term:inodes
@@ -49,8 +51,8 @@ groups:
     expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
   - record: gjallarhorn:check
     expr: |-
-      label_join((min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<10/100)<2
-      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+      label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
+      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostDiskFull

@@ -15,6 +15,21 @@ tests:
       - {series: 'host_filesystem_became_readonly{job="j",instance="pi-2",device="/dev/sda1",fstype="ext4",mountpoint="/var/openebs"}', values: 1x10 stale}
       - {series: 'house_filesystem_info{job="j",instance="pi-2",device="sda1",mountpoint="/var/openebs"}', values: 1x10 stale}
       - {series: 'house_filesystem_last_error_timestamp_seconds{job="j",instance="pi-2",device="sda1"}', values: 1x10 stale}
+    alert_rule_test:
+      - {alertname: HostDiskMissing, eval_time: 12m, exp_alerts: []}
+      - alertname: HostDiskMissing
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, instance: pi-2, mountpoint: /var/openebs}
+            exp_annotations:
+              evidence: "fault 780 780 HostDiskMissing/warning/j/pi-2//var/openebs\ninterval 60"
+              summary: "pi-2: /var/openebs is not mounted. Check its disk and cable"
+              over: "pi-2: /var/openebs, missing disk alert cleared"
+              action: >-
+                Read `sudo dmesg -T | tail -50`, and reconnect the disk. If you removed it on purpose, unmount it and take it out of `/etc/fstab`.
+              description: Programs miss its files. While it is not mounted, their new files fill another disk.
+              condition: host_filesystem_mounted == 0 or host_filesystem_broken
+              runbook_url: /runbooks/HostDiskMissing
     promql_expr_test:
       - eval_time: 40m
         expr: group by (alertname) (ALERTS)
@@ -30,18 +45,33 @@ tests:
     interval: 1m
     input_series:
       - {series: 'gjallarhorn_source_up{job="j",instance="odin",role="smart",source="timer"}', values: 1x60}
-      - {series: 'smart_disk_info{job="j",instance="odin",serial="RAID",name="serial RAID"}', values: 1x10 stale}
-      - {series: 'smart_disk_failing{job="j",instance="odin",serial="RAID"}', values: 1x10 stale}
-      - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="RAID",name="serial RAID"}', values: _x11 660x29 stale}
+      - {series: 'smart_disk_info{job="j",instance="odin",serial="K7PZ",name="serial K7PZ"}', values: 1x10 stale}
+      - {series: 'smart_disk_failing{job="j",instance="odin",serial="K7PZ"}', values: 1x10 stale}
+      - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="K7PZ",name="serial K7PZ"}', values: _x11 660x29 stale}
       - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="POOL",name="serial POOL"}', values: _x11 660x49}
       # The pool has it until it is replaced.
       - {series: 'zfs_disk_info{job="j",instance="odin",serial="POOL",pool="tank",vdev="sda"}', values: 1x20 stale}
+    alert_rule_test:
+      - {alertname: SmartDiskGone, eval_time: 12m, exp_alerts: []}
+      - alertname: SmartDiskGone
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, instance: odin, serial: K7PZ, name: serial K7PZ}
+            exp_annotations:
+              evidence: "fault 780 780 SmartDiskGone/warning/j/odin/K7PZ\ninterval 60"
+              summary: "odin: disk (serial K7PZ) is gone, it may be dead. Check it, and its RAID volume"
+              over: "odin: disk (serial K7PZ), missing disk alert cleared"
+              action: >-
+                Reconnect or replace it. If you removed it on purpose, list K7PZ under `smart: ignore:` in the exporter's configuration.
+              description: A RAID controller hides that a disk has died, until the next one does.
+              condition: smart_disk_gone_timestamp_seconds
+              runbook_url: /runbooks/SmartDiskGone
     promql_expr_test:
       - eval_time: 40m
         expr: group by (alertname, serial) (ALERTS)
         exp_samples:
-          - {labels: '{alertname="SmartDiskFailing",serial="RAID"}', value: 1}
-          - {labels: '{alertname="SmartDiskGone",serial="RAID"}', value: 1}
+          - {labels: '{alertname="SmartDiskFailing",serial="K7PZ"}', value: 1}
+          - {labels: '{alertname="SmartDiskGone",serial="K7PZ"}', value: 1}
       - {eval_time: 55m, expr: ALERTS, exp_samples: []}
 
   - name: a slow pool is not stalled
@@ -53,3 +83,48 @@ tests:
       - {series: 'zfs_pool_stalled_seconds{job="j",instance="odin",pool="hung"}', values: 0+60x5}
     promql_expr_test:
       - {eval_time: 5m, expr: group by (pool) (ALERTS), exp_samples: [{labels: '{pool="hung"}', value: 1}]}
+
+  - name: a disk of a pool was away for a moment
+    interval: 1m
+    input_series:
+      - {series: 'zfs_disk_info{job="j",instance="odin",pool="tank",vdev="mirror-0/sda",guid="7",name="bay 3"}', values: 1x20}
+      - {series: 'zfs_disk_drops{job="j",instance="odin",pool="tank",vdev="mirror-0/sda",guid="7",name="bay 3"}', values: _ 1x9 stale}
+    alert_rule_test:
+      - alertname: ZfsDiskDropped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, instance: odin, pool: tank, vdev: mirror-0/sda, guid: "7", name: bay 3}
+            exp_annotations:
+              evidence: "fault 180 180 ZfsDiskDropped/warning/j/odin/tank/7\ninterval 60"
+              summary: "odin: disk (bay 3) in pool tank was gone for a moment. Check its cable"
+              over: "odin: disk (bay 3), dropped disk alert cleared"
+              action: Look for the cause in `dmesg -T`. Then `zpool scrub tank` ends this alert, also if you pulled the disk yourself.
+              description: A bad cable, weak power or a dying disk will drop it again.
+              condition: zfs_disk_drops
+              runbook_url: /runbooks/ZfsDiskDropped
+      - {alertname: ZfsDiskDropped, eval_time: 12m, exp_alerts: []}
+
+  - name: a pool that is full of reservations is not told to delete
+    interval: 1m
+    input_series:
+      - {series: 'zfs_pool_size_bytes{job="j",instance="odin",pool="tank"}', values: 1e9x20}
+      - {series: 'zfs_pool_usable_bytes{job="j",instance="odin",pool="tank"}', values: 1e9x20}
+      - {series: 'zfs_pool_available_bytes{job="j",instance="odin",pool="tank"}', values: 4e7-1e6x20}
+      - {series: 'zfs_pool_held_bytes{job="j",instance="odin",pool="tank",holder="data",dataset="tank/a"}', values: 1048576x20}
+      - series: zfs_pool_held_bytes{job="j",instance="odin",pool="tank",holder="reservations",dataset="tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9"}
+        values: 833617920x20
+    alert_rule_test:
+      - alertname: ZfsPoolFull
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: j, instance: odin, pool: tank}
+            exp_annotations:
+              evidence: "fault 420 420 ZfsPoolFull/critical/j/odin/tank\ninterval 60"
+              summary: "odin: pool tank is 96 % full, writes will soon fail. Reserve less for …4c0e-9d55-3f2a8c41d7e9 now"
+              over: "odin: pool tank, almost full alert cleared"
+              action: "See what takes up the space: `zfs list -o space -r tank`."
+              description: >-
+                The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device". In
+                reservations: 795MiB, most in tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9. In data: 1MiB, most in tank/a.
+              condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
+              runbook_url: /runbooks/ZfsPoolFull

@@ -24,9 +24,9 @@ tests:
             exp_annotations:
               evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: the system disk is more than 90% full, 2.7 GiB left. See what is large with du"
+              over: "pi-2: the system disk, disk space alert cleared"
+              action: 'Find what is large: `sudo du -xh "/" | sort -h | tail -20`.'
               <<: &host_disk_filling
-                over: "pi-2: the system disk, disk space alert cleared"
-                action: 'Find what is large: `sudo du -xh "/" | sort -h | tail -20`.'
                 description: Programs fail when they write to a full disk.
                 condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100'
                 runbook_url: "/runbooks/HostDiskFilling"

@@ -5,15 +5,16 @@ groups:
       # The host role and node_exporter have these with the same labels.
       size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
       # The host role decides which file systems count, in exporters/node/src/host. Only those of node_exporter are chosen here.
+      # In a container it may call healthy disks read-only, so that counts only for an image.
       counted: |-
         host_filesystem_avail_bytes
         or (
           node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}
-          unless node_filesystem_readonly{mountpoint!~"/|/var(/.*)?"} == 1
+          unless node_filesystem_readonly{device=~"/dev/loop.+"} == 1
         )
       free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
       free_part: ${free} / ${size}
-      system_space: ${counted}{mountpoint=~"/|/var(/.*)?"}
+      system_space: (${counted} and (node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"} or host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
       inodes: |-
         (node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free)
         / (node_filesystem_files or host_filesystem_files) >= 0
@@ -61,7 +62,7 @@ groups:
           or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
           "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
         )))
-    recorded: [machines, mounts, counted, free_part, inodes, lost, serials, assessed]
+    recorded: [machines, mounts, counted, system_space, free_part, inodes, lost, serials, assessed]
     rules:
       - alert: HostDiskFull
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.

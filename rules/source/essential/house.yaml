@@ -62,7 +62,7 @@ groups:
           on (job, instance) house_filesystem_errors
           unless on (job, instance, alert_subject) ${mounts}
           unless on (job, instance, device, alert_subject) house_filesystem_errors
-          unless on (instance, alert_subject) gjallarhorn:term:lost
+          unless on (instance, alert_subject) label_replace(host_filesystem_mounted == 0, "alert_subject", "$1", "mountpoint", "(.*)")
         labels:
           severity: warning
         annotations:

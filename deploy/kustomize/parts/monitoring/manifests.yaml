@@ -254,8 +254,11 @@ spec:
         record: gjallarhorn:term:mounts
       - expr: |-
           host_filesystem_avail_bytes
-          or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{mountpoint!~"/|/var(/.*)?"}==1)
+          or(node_filesystem_avail_bytes{fstype=~"ext[234]|xfs|btrfs|f2fs|vfat",mountpoint!~".*/kubelet/.*"}unless node_filesystem_readonly{device=~"/dev/loop.+"}==1)
         record: gjallarhorn:term:counted
+      - expr: (gjallarhorn:term:counted and(node_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}or
+          host_filesystem_size_bytes{mountpoint=~"/|/var(/.*)?"}))
+        record: gjallarhorn:term:system_space
       - expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes
           or host_filesystem_size_bytes)
         record: gjallarhorn:term:free_part
@@ -270,8 +273,8 @@ spec:
       - expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
         record: gjallarhorn:term:assessed
       - expr: |-
-          label_join((min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<10/100)<2
-          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted{mountpoint=~"/|/var(/.*)?"}/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<10/100)<2
+          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*10/100)<1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"}>=300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace(gjallarhorn:current{alertname="HostDiskFull"}>=300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFull
@@ -443,7 +446,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites
-          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)gjallarhorn:term:lost
+          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors unless on(instance,alert_subject)label_replace(host_filesystem_mounted==0,"alert_subject","$1","mountpoint","(.*)")
         labels:
           alert_group: gjallarhorn-house
           alert_state: removed

@@ -34,7 +34,7 @@ const SHUT_DOWN: &str =
 const OVERLAY: &str = "
 mkdir /run/merged; mount -t overlay -o lowerdir=/,upperdir=/run/top/upper,workdir=/run/top/work overlayroot /run/merged
 for dir in proc sys dev run; do mount --rbind /$dir /run/merged/$dir; done
-exec chroot /run/merged gjallarhorn-exporter serve --role host --state-dir /run/state";
+exec chroot /run/merged gjallarhorn-exporter serve --state-dir /run/state";
 const PATIENCE: Duration = Duration::from_secs(900);
 
 fn add_disks(host: &Debian) -> Result<()> {
@@ -83,7 +83,7 @@ fn as_in_the_pod() -> Result<String> {
     }
     Ok(script
         + "exec setpriv --reuid nobody --regid nogroup --clear-groups \
-           gjallarhorn-exporter serve --root /host --role host --state-dir /dev/shm/state")
+           gjallarhorn-exporter serve --root /host --state-dir /dev/shm/state")
 }
 
 /// Runs the exporter with a script, in a mount namespace and without the sandbox of its unit.
@@ -92,7 +92,9 @@ fn start_with(host: &Debian, script: &str) -> Result<()> {
         "cat >/root/start <<'END'\n{script}\nEND
         printf '%s\\n' [Service] Restart=always 'ExecStart=unshare --mount --propagation slave sh -e /root/start' \
           >/etc/systemd/system/gjallarhorn-exporter.service
-        systemctl daemon-reload; systemctl restart gjallarhorn-exporter"
+        systemctl daemon-reload; systemctl restart gjallarhorn-exporter
+        curl --silent --retry 20 --retry-delay 1 --retry-connrefused 127.0.0.1:19134/explain/host ||
+          {{ journalctl -u gjallarhorn-exporter -n 20; false; }}"
     ))
     .map(drop)
 }
@@ -176,7 +178,15 @@ fn each_layout_rings_once_when_it_is_full_and_once_when_it_is_gone() -> Result<(
     }
     home.rings_once(&gone)?;
     let has_ended = |one: &Message| one.content().starts_with(['✅', '⚪']);
-    let about_disks = || [home.rings("odin", "/"), home.rings("pi-2", "/")].concat();
+    let about_disks = || {
+        let mut messages = home.messages();
+        let is_about_one = |one: &Message| {
+            let line = one.first_content();
+            one.rang() && DISKS.iter().any(|(point, _)| line.contains(point))
+        };
+        messages.retain(is_about_one);
+        messages
+    };
     let transcript = home.transcript();
     println!("{transcript}");
     ensure!(!about_disks().iter().any(has_ended), "gone is not repaired");

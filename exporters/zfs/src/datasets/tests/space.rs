@@ -148,8 +148,8 @@ fn what_holds_the_space_of_a_pool_is_named_with_its_largest_dataset() {
         samples(&listed(&host.start("{limit: 1}"), 0), "zfs_pool_held_bytes"),
         [
             "holder=\"data\",dataset=\"tank/c\"} 50",
+            "holder=\"snapshots\",dataset=\"tank/b\"} 25",
             "holder=\"reservations\",dataset=\"tank/b\"} 535",
-            "holder=\"snapshots\",dataset=\"tank/b\"} 25"
         ]
     );
     let page = listed(&host.start("{exclude: [tank/b]}"), 0);
