@@ -20,8 +20,8 @@ import time
 from pathlib import Path
 
 from backup import PEAK_KIB, verdict
-from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
-from cryptography.hazmat.primitives.poly1305 import Poly1305
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes  # type: ignore[import-not-found, unused-ignore]
+from cryptography.hazmat.primitives.poly1305 import Poly1305  # type: ignore[import-not-found, unused-ignore]
 from lib.backups import RESTIC, TOP
 from lib.procs import cpu_ns, status
 from lib.results import measured, publish
@@ -49,7 +49,7 @@ class Repository:
         vector = os.urandom(16)
         text = Cipher(algorithms.AES(self.key), modes.CTR(vector)).encryptor().update(content)
         mask = Cipher(algorithms.AES(self.k), modes.ECB()).encryptor().update(vector)
-        return vector + text + Poly1305.generate_tag(self.r + mask, text)
+        return bytes(vector + text + Poly1305.generate_tag(self.r + mask, text))
 
     def write(self, folder: str, stored: bytes) -> str:
         name = hashlib.sha256(stored).hexdigest()
@@ -63,7 +63,7 @@ class Repository:
         """Writes the packs of a file, and their index. Returns its chunks."""
         packs, chunks = [], []
         for pack in range(number * PACKS_PER_FILE, (number + 1) * PACKS_PER_FILE):
-            contents = [(pack * CHUNKS_PER_PACK + chunk).to_bytes(8) for chunk in range(CHUNKS_PER_PACK)]
+            contents = [(pack * CHUNKS_PER_PACK + chunk).to_bytes(8, "big") for chunk in range(CHUNKS_PER_PACK)]
             ids = [hashlib.sha256(content).hexdigest() for content in contents]
             blobs = [{"id": one, "type": "data", "offset": 40 * place, "length": 40} for place, one in enumerate(ids)]
             packs.append({"id": self.write("data", b"".join(map(self.encrypt, contents))), "blobs": blobs})
@@ -81,7 +81,9 @@ class Repository:
 
     def fill(self) -> None:
         size = 8 * PACKS_PER_FILE * CHUNKS_PER_PACK
-        tree = self.write_tree([{"name": f"{one:03}", "type": "file", "size": size, "content": self.write_file(one)} for one in range(FILES)])
+        tree = self.write_tree(
+            [{"name": f"{one:03}", "type": "file", "size": size, "content": self.write_file(one)} for one in range(FILES)]
+        )
         for name in reversed(CLAIM.parts[1:]):
             tree = self.write_tree([{"name": name, "type": "dir", "subtree": tree}])
         now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())

@@ -94,8 +94,8 @@ families! {
     /// Whether a fan is set up (1) or not (0). The bootloader of a Raspberry Pi 5 sets up no fan if
     /// it did not turn at boot.
     pub FAN_EXPECTED = gauge "rpi_fan_expected" None [];
-    /// 1 if a driven fan has read 0 rpm for a minute; 0 if the fan turns or is not driven. No sample
-    /// without a tachometer.
+    /// 1 if a driven fan has read 0 rpm for a minute; 0 if the fan turns or is not driven. No
+    /// sample without a tachometer.
     pub FAN_STALLED = gauge "rpi_fan_stalled" None [fan];
 
     /// The 5 V input voltage of the board, measured by its power chip (Raspberry Pi 5).

@@ -156,7 +156,8 @@ impl Config {
                 let claims = claims::if_allowed(api, None).await?;
                 let jobs = Verifications::list(api, namespace, OF_VELERO).await?;
                 let repositories = match api.list(&REPOSITORIES, namespace).await {
-                    // The permissions of earlier releases lack this kind, and Velero has it since 1.10.
+                    // The permissions of earlier releases lack this kind, and Velero has it since
+                    // 1.10.
                     Err(failure) if failure.kind == FailureKind::Denied => None,
                     Err(failure) if failure.kind == FailureKind::Absent => Some(Vec::new()),
                     listed => Some(listed?),

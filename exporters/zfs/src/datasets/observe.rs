@@ -44,16 +44,19 @@ pub(super) fn listing(
     out.finish()
 }
 
+/// One part of the space of a dataset.
+type Bytes = fn(&Dataset) -> u64;
+
 /// What takes the space of the pool.
 fn holders(pool: &str, all: &Listing, out: &mut SnapshotBuilder) {
     let Some(root) = all.datasets.iter().find(|one| one.name == pool) else {
         return;
     };
-    let sum = |bytes: fn(&Dataset) -> u64| {
+    let sum = |bytes: Bytes| {
         let each = all.datasets.iter().map(bytes);
         each.fold(0, u64::saturating_add)
     };
-    let holders: [(&str, fn(&Dataset) -> u64); 3] = [
+    let holders: [(&str, Bytes); 3] = [
         ("data", Dataset::data_bytes),
         ("snapshots", Dataset::snapshot_bytes),
         ("reservations", Dataset::reserved_bytes),

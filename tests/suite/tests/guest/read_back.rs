@@ -1,4 +1,5 @@
-//! A scrub reads a replica back, and the restic job of `deploy/cluster` copies the claims on a pool.
+//! A scrub reads a replica back, and the restic job of `deploy/cluster` copies the claims on a
+//! pool.
 
 use gjallarhorn_rig::place::{cache, checkout};
 use gjallarhorn_rig::process::Program;

@@ -68,7 +68,8 @@ impl House {
         }
     }
 
-    /// The page of an exporter that reads the repository at `address`, and whether its limit is low.
+    /// The page of an exporter that reads the repository at `address`, and whether its limit is
+    /// low.
     fn page(&mut self, exporter: &Path, api: &str, address: &str) -> (String, bool) {
         // The lower ones end a walk early, or are too low for the index.
         let limits = match address.starts_with('/') {

@@ -174,7 +174,7 @@ impl<'m, 's> Repository<'m, 's> {
             };
             let blob = Blob::streamed(&mut stream, place.is_compressed);
             let outcome = blob.and_then(|blob| read(chunks, blob));
-            if !stream.is_authentic()? {
+            if !stream.verify()? {
                 continue;
             }
             match outcome {

@@ -39,7 +39,7 @@ impl<'a, 's> Stream<'a, 's> {
     }
 
     /// Fetches what was not read, and compares the authentication code.
-    pub(super) fn is_authentic(mut self) -> Result<bool, Stop> {
+    pub(super) fn verify(mut self) -> Result<bool, Stop> {
         loop {
             match self.outcome.take() {
                 Some(outcome) => return outcome,
