@@ -32,7 +32,7 @@ fn the_chart_rings_the_phone() -> Result<()> {
     let printed = notes
         .split("add these values:\n")
         .nth(1)
-        .and_then(|rest| rest.split("Then ring").next());
+        .and_then(|rest| rest.split("Let Alertmanager tell").next());
     let printed: Value = yaml_serde::from_str(printed.context("Helm prints no values")?)?;
     assert_eq!(printed, stack_values()?);
     incident::uninstall(&node, "helm uninstall gjallarhorn -n gjallarhorn --wait")

@@ -121,8 +121,11 @@ impl Home {
 
     fn transcript(&self) -> String {
         let messages = self.messages();
-        let texts: Vec<String> = messages.iter().map(Message::everything).collect();
-        texts.join("\n\n")
+        let texts: Vec<String> = messages
+            .iter()
+            .map(|one| one.content().to_owned())
+            .collect();
+        texts.join("\n")
     }
 }
 
@@ -136,7 +139,8 @@ fn each_layout_rings_once_when_it_is_full_and_once_when_it_is_gone() -> Result<(
     }
     follow_the_readme(&home.hosts, &home.discord.url())?;
     home.first().shell(&format!(
-        "echo '{SETTINGS}' >>/etc/gjallarhorn/alerts.yaml; gjallarhorn-router alerts apply"
+        "echo '{SETTINGS}' >>/etc/gjallarhorn/alerts.yaml; gjallarhorn-router alerts apply
+        sed -i '/^timing:/a\\  quiet_hours: off' /etc/gjallarhorn/router.yaml; systemctl reload gjallarhorn-router"
     ))?;
     start_with(&home.hosts[2], &as_in_the_pod()?)?;
     home.hosts[3].shell(
@@ -191,7 +195,7 @@ fn each_layout_rings_once_when_it_is_full_and_once_when_it_is_gone() -> Result<(
     println!("{transcript}");
     ensure!(!about_disks().iter().any(has_ended), "gone is not repaired");
     for words in ["/mnt/image", "other_disks"] {
-        ensure!(!transcript.contains(words), "{words} was told");
+        ensure!(home.rings("", words).is_empty(), "{words} was told");
     }
 
     let before = about_disks().len();
