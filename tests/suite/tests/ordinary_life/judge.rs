@@ -63,6 +63,8 @@ impl Fault {
     /// Whether a text is about the thing that has this fault.
     pub(super) fn is_subject_of(&self, text: &str) -> bool {
         let things: &[&str] = match &self.kind {
+            // It is mounted at `/`. The other disks have no mount point.
+            Kind::DiskErrors(device) if device.starts_with("sd") => &[device, "the system disk"],
             Kind::DiskErrors(device) => &[device],
             Kind::Degraded | Kind::NoRedundancy => &["pool tank"],
             Kind::DiskFull => &["left on /var/data", "full disk"],
