@@ -353,10 +353,7 @@ const WINDOWS: [(&str, &str); 5] = [
 
 /// The limit of ZfsScrubOverdue, and one that no test reaches. The recorded pools get older every
 /// day, and only the alert's hour of waiting keeps it out of a test.
-const SCRUB_AGE: (&str, &str) = (
-    "last_scrub))/86400) >= 35 ",
-    "last_scrub))/86400) >= 35000 ",
-);
+const SCRUB_AGE: (&str, &str) = ("last_scrub))/86400)>=35 ", "last_scrub))/86400)>=35000 ");
 
 /// A line of a rule file whose waiting is cut short.
 fn hastened(line: &str, pace: Pace) -> String {
