@@ -225,10 +225,7 @@ impl Engine {
 
     /// The event that follows from the partner's last answer, if any.
     pub fn learn(&self, view: &PartnerView) -> Option<Event> {
-        let learned: Learned = partner::learn(&self.state, &self.policy, view)?;
-        Some(Event::Learned {
-            learned: Box::new(learned),
-        })
+        partner::learn(&self.state, &self.policy, view).map(Event::from)
     }
 
     /// The event that follows from asking Alertmanager for this project's Watchdog alert, if any.
@@ -271,13 +268,13 @@ impl Engine {
     /// The event that says whether [`Engine::scrape_questions`] are answered from now on; `None` if
     /// that is known. Apply it at each start.
     pub fn ask_prometheus(&self, is_asked: bool) -> Option<Event> {
-        let learned = Learned {
+        if self.state.asks_prometheus == is_asked {
+            return None;
+        }
+        Some(Event::from(Learned {
             asks_prometheus: Some(is_asked),
             ..Learned::default()
-        };
-        (self.state.asks_prometheus != is_asked).then(|| Event::Learned {
-            learned: Box::new(learned),
-        })
+        }))
     }
 
     /// The alerts whose end waits for an answer of Prometheus. Ask at once about a new one, and
@@ -292,25 +289,25 @@ impl Engine {
             .iter()
             .filter_map(|(question, answer)| question.change(*answer))
             .collect();
-        (!scrapes.is_empty()).then(|| Event::Learned {
-            learned: Box::new(Learned {
-                scrapes,
-                ..Learned::default()
-            }),
-        })
+        if scrapes.is_empty() {
+            return None;
+        }
+        Some(Event::from(Learned {
+            scrapes,
+            ..Learned::default()
+        }))
     }
 
     /// The event that says of which targets the reactions are read from now on; `None` if that is
     /// known. Apply it at each start.
     pub fn read_reactions(&self, targets: Vec<TargetName>) -> Option<Event> {
-        let has_changed = self.state.reaction_targets != targets;
-        let learned = Learned {
+        if self.state.reaction_targets == targets {
+            return None;
+        }
+        Some(Event::from(Learned {
             reaction_targets: Some(targets),
             ..Learned::default()
-        };
-        has_changed.then(|| Event::Learned {
-            learned: Box::new(learned),
-        })
+        }))
     }
 
     /// Up to `most` messages whose reactions should be read, the most important first.
@@ -546,11 +543,11 @@ impl Engine {
 
     /// The state of a target at `now`; `None` if it is not in the policy.
     pub fn status(&self, target: &TargetName, now: Timestamp) -> Option<TargetStatus> {
-        let target_state = self
-            .state
-            .target_states
-            .get(target)
-            .filter(|_| self.policy.targets.contains_key(target))?;
+        // The state of a target outlasts its removal from the configuration.
+        if !self.policy.targets.contains_key(target) {
+            return None;
+        }
+        let target_state = self.state.target_states.get(target)?;
         let due_since = plan::due_since(&self.state, &self.policy, target, now);
         Some(TargetStatus {
             waiting: due_since.len(),

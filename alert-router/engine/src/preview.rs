@@ -54,7 +54,8 @@ fn firing(webhook: &Webhook) -> Webhook {
     let mut before = webhook.clone();
     before.status = Status::Firing;
     for alert in &mut before.alerts {
-        (alert.status, alert.ends_at) = (Status::Firing, None);
+        alert.status = Status::Firing;
+        alert.ends_at = None;
     }
     before
 }

@@ -90,10 +90,10 @@ impl State {
         what: DecisionKind,
         text: String,
     ) {
-        let (at, max_entries) = (context.at, context.policy.bounds.timeline);
+        let at = context.at;
         self.update_group(context.policy, id, |group| {
             group.record_state_change(at);
-            group.add_to_timeline(at, &text, max_entries);
+            group.add_to_timeline(at, &text, context.policy.bounds.timeline);
         });
         context.log.record(what, text).group(id).alerts([]);
     }

@@ -19,7 +19,8 @@ const KEEP_FINISHED: Duration = Duration::from_secs(24 * 3600);
 impl State {
     /// Handles all timers that have expired.
     pub(crate) fn tick(&mut self, context: &mut Context<'_>) {
-        let (at, policy) = (context.at, context.policy);
+        let at = context.at;
+        let policy = context.policy;
         self.report_silent_senders(context);
         self.repeat_own_alerts(context);
         self.end_maintenance(context, |_, until| until <= at);
@@ -119,7 +120,8 @@ impl State {
     /// No webhook has mentioned an open group for days. It becomes stale, not resolved: only the
     /// sender resolves an alert.
     fn mark_stale(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        let (at, policy) = (context.at, context.policy);
+        let at = context.at;
+        let policy = context.policy;
         self.update_group(policy, id, |group| {
             // Alertmanager sends nothing about it, but its API still has it.
             if group
@@ -136,7 +138,9 @@ impl State {
                 .record(DecisionKind::Forgotten, reason)
                 .group(id)
                 .alerts([]);
-            (group.open, group.stale, group.closed_at) = (false, true, Some(at));
+            group.open = false;
+            group.stale = true;
+            group.closed_at = Some(at);
             group.record_state_change(at);
             group.add_to_timeline(
                 at,
@@ -169,7 +173,9 @@ impl State {
                 .group(id)
                 .target(target)
                 .alerts(alerts);
-            let (revision, severity, open) = (group.revision, group.severity(), group.open);
+            let revision = group.revision;
+            let severity = group.severity();
+            let open = group.open;
             let is_unknown = group.unknown_since().is_some();
             let delivery = group.delivery_state_mut(target);
             delivery.shows_unknown = is_unknown;
@@ -275,20 +281,14 @@ impl Group {
             shift(&mut alert.changed_at);
             alert.held_until.iter_mut().for_each(shift);
             alert.inhibition.shift(by_ms);
-            let doubt = alert
-                .certainty
-                .as_mut()
-                .and_then(|certainty| certainty.doubt.as_mut());
-            doubt
-                .into_iter()
-                .for_each(|doubt| shift(&mut doubt.noticed_at));
-            let scraped = alert
-                .certainty
-                .as_mut()
-                .and_then(|certainty| certainty.scraped.as_mut());
-            scraped
-                .into_iter()
-                .for_each(|scraped| shift(&mut scraped.since));
+            if let Some(certainty) = &mut alert.certainty {
+                if let Some(doubt) = &mut certainty.doubt {
+                    shift(&mut doubt.noticed_at);
+                }
+                if let Some(scraped) = &mut certainty.scraped {
+                    shift(&mut scraped.since);
+                }
+            }
         }
         for delivery in self.delivery_states.values_mut() {
             let times = [

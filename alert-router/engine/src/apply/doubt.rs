@@ -51,9 +51,10 @@ impl Doubts {
         let noticed_at = same.map_or(at, |known| known.noticed_at);
         let is_shown = known.is_some_and(|known| known.is_shown);
         // The time in a message stays, unless Prometheus knows better.
-        let since = known
-            .filter(|_| reason != Reason::NoData)
-            .map_or(since, |known| known.since.max(since));
+        let since = match known {
+            Some(known) if reason != Reason::NoData => known.since.max(since),
+            _ => since,
+        };
         alert.certainty_mut().doubt = Some(Doubt {
             reason,
             since,
@@ -82,7 +83,8 @@ impl Doubts {
                 });
             self.raise(alert, Reason::Lost, since, at);
             let certainty = alert.certainty_mut();
-            (certainty.dropped_at, certainty.is_unwatched) = (Some(ends_at), !is_watched);
+            certainty.dropped_at = Some(ends_at);
+            certainty.is_unwatched = !is_watched;
         }
     }
 
@@ -97,10 +99,9 @@ impl Doubts {
             was_away,
         });
         // The alert has not expired: its rule saw the fault until it ended.
-        if let Some(doubt) = certainty
-            .doubt
-            .as_mut()
-            .filter(|doubt| is_away && !doubt.is_shown)
+        if is_away
+            && let Some(doubt) = &mut certainty.doubt
+            && !doubt.is_shown
         {
             doubt.since = doubt.since.max(certainty.dropped_at.unwrap_or_default());
         }
@@ -135,8 +136,10 @@ impl Doubts {
     pub(super) fn clear(&mut self, alert: &mut TrackedAlert) {
         if let Some(doubt) = alert.doubt() {
             let certainty = alert.certainty_mut();
-            (certainty.doubt, certainty.dropped_at) = (None, None);
-            (certainty.scraped, certainty.reported_by) = (None, Vec::new());
+            certainty.doubt = None;
+            certainty.dropped_at = None;
+            certainty.scraped = None;
+            certainty.reported_by = Vec::new();
             self.add(
                 Step::Cleared {
                     was_shown: doubt.is_shown,
@@ -240,12 +243,17 @@ impl Step {
 impl Group {
     /// Closes the episode, in which nothing fires any more.
     pub(super) fn close(&mut self, context: &mut Context<'_>, id: &GroupId) {
-        (self.open, self.stale, self.closed_at) = (false, false, Some(context.at));
-        let at = self.ended_at().unwrap_or(context.at);
-        self.end = context.policy.is_pair().then(|| End {
-            ending: self.ending(),
-            at,
-        });
+        self.open = false;
+        self.stale = false;
+        self.closed_at = Some(context.at);
+        self.end = None;
+        // Only a partner asks for the end, which it may have missed.
+        if context.policy.is_pair() {
+            self.end = Some(End {
+                ending: self.ending(),
+                at: self.ended_at().unwrap_or(context.at),
+            });
+        }
         let not_recovered = match self.ending() {
             Ending::Recovered => None,
             Ending::Removed => Some((DecisionKind::Removed, "what an alert was about is gone")),

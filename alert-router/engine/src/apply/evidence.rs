@@ -89,9 +89,13 @@ impl<'a> Reader<'a> {
             // After a restart a rule may fire once more, only to say that the alert is over.
             let is_healthy =
                 Evidence::of(sent).is_some_and(|evidence| evidence.finding == Finding::Healthy);
+            if is_over || is_healthy {
+                return None;
+            }
+            // The second Prometheus of a pair may have made it from samples before the end.
             let follows_end = self.heartbeats.are_shared
                 && ended.is_some_and(|ended| ended.is_within_lookback(sent));
-            return (!is_over && !is_healthy).then(|| Reading {
+            return Some(Reading {
                 follows_end,
                 ..self.read_new(sent)
             });
@@ -105,10 +109,10 @@ impl<'a> Reader<'a> {
             merged.to_mut().starts_at = known.key.starts_at;
         }
         if matches!(verdict, Verdict::Lost | Verdict::Outdated) {
-            let (status, starts_at) = (Status::Firing, known.key.starts_at);
+            // Neither is a proven end, so the known firing goes on with its texts.
             *merged.to_mut() = Alert {
-                status,
-                starts_at,
+                status: Status::Firing,
+                starts_at: known.key.starts_at,
                 ends_at: None,
                 annotations: Labels::new(),
                 ..sent.clone()
@@ -119,7 +123,8 @@ impl<'a> Reader<'a> {
             && verdict != Verdict::Outdated
         {
             let merged = merged.to_mut();
-            (merged.status, merged.ends_at) = (Status::Resolved, Some(evidence.evaluated));
+            merged.status = Status::Resolved;
+            merged.ends_at = Some(evidence.evaluated);
         }
         Some(Reading {
             merged,
@@ -276,15 +281,16 @@ impl Reading<'_> {
         match evidence {
             Some(evidence) => {
                 let certainty = alert.certainty_mut();
-                (certainty.id, certainty.evaluated) =
-                    (Some(evidence.id.into()), evidence.evaluated);
+                certainty.id = Some(evidence.id.into());
+                certainty.evaluated = evidence.evaluated;
                 certainty.replica_id = self.replica_id;
                 certainty.follows_end |= self.follows_end;
             }
             // Its rule was replaced.
             None if alert.evidence_id().is_some() => {
                 let certainty = alert.certainty_mut();
-                (certainty.id, certainty.replica_id) = (None, None);
+                certainty.id = None;
+                certainty.replica_id = None;
             }
             None => {}
         }

@@ -14,11 +14,9 @@ impl State {
     /// have ended, and the webhooks are processed that the sender should have sent.
     pub(super) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
         let gone: BTreeSet<&AlertKey> = gone.iter().collect();
-        let (at, heartbeats, knows_unknown) = (
-            context.at,
-            self.heartbeats(context, source),
-            self.knows_unknown,
-        );
+        let at = context.at;
+        let heartbeats = self.heartbeats(context, source);
+        let knows_unknown = self.knows_unknown;
         let asks_prometheus = self.asks_prometheus;
         let can_be_checked = |alert: &TrackedAlert| {
             alert.evidence_id().is_some()

@@ -43,7 +43,9 @@ impl GroupUpdate<'_, '_> {
         group.link_successors(self.context.at);
         quiet.mark(self.context, self.id, group);
         // Only now, because `merge` needs the time of the end to recognise late copies.
-        group.closed_at = group.closed_at.filter(|_| !group.open);
+        if group.open {
+            group.closed_at = None;
+        }
         group.alerts.shrink_to_fit();
         self.record_changes(group, &changes);
         doubts.record(self.context, self.id, group);
@@ -117,7 +119,8 @@ impl GroupUpdate<'_, '_> {
         };
         let all_quiet = !group.stale && new.iter().all(|alert| quiet.contains(alert));
         let all_held = !group.stale && new.iter().all(|one| quiet.contains(one) || is_held(one));
-        (group.open, group.stale) = (true, false);
+        group.open = true;
+        group.stale = false;
         group.last_ending = None;
         // An episode also continues if a target was not sent all of it.
         if group.episode > 0 && (!is_finished || all_held) {
@@ -145,7 +148,8 @@ impl GroupUpdate<'_, '_> {
         group.dropped_timeline_entries = 0;
         group.peak_severity = Severity::Info;
         group.reminded_at = None;
-        (group.acknowledged_at, group.suppression) = (None, None);
+        group.acknowledged_at = None;
+        group.suppression = None;
         group.stop_watching();
         group.subject.clear();
         group.episode += 1;
@@ -203,7 +207,8 @@ impl GroupUpdate<'_, '_> {
 
     /// Counts the alerts that are missing, and raises the revision if anything changed.
     fn record_changes(&self, group: &mut Group, changes: &Changes) {
-        let (at, webhook) = (self.context.at, self.received.webhook);
+        let at = self.context.at;
+        let webhook = self.received.webhook;
         let dropped = changes.alerts.get(&Change::Dropped).map_or(0, Vec::len);
         let missing = (webhook.truncated_alerts, dropped as u64);
         let counts_changed = (group.truncated_alerts, group.dropped_alerts) != missing;

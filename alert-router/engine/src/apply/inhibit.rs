@@ -53,13 +53,11 @@ impl State {
     /// Decides anew about every alert, because the rules may have changed.
     pub(super) fn review_inhibitions(&mut self, context: &mut Context<'_>) {
         self.rebuild_inhibitions(context.policy);
-        let (mut alerts, mut changed_lists) = (BTreeSet::new(), BTreeSet::new());
+        let mut alerts = BTreeSet::new();
+        let mut changed_lists = BTreeSet::new();
         for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
             for firing in group.firing() {
-                let alert = AlertRef {
-                    group: id.clone(),
-                    key: firing.key.clone(),
-                };
+                let alert = firing.reference(id);
                 match &firing.inhibition {
                     Inhibition::By { source, .. }
                         if self.inhibitions.listed_in(&alert).is_none() =>
@@ -119,7 +117,8 @@ impl State {
         ids: impl IntoIterator<Item = &'a GroupId>,
         revision: u64,
     ) {
-        let (mut affected, mut changed_lists) = (BTreeSet::new(), BTreeSet::new());
+        let mut affected = BTreeSet::new();
+        let mut changed_lists = BTreeSet::new();
         for id in ids {
             self.find_affected(
                 context.policy,
@@ -162,7 +161,10 @@ impl State {
             .add(id, group, &policy.inhibit_rules, revision)
         {
             affected.extend(self.inhibitions.free_targets(&began).cloned());
-            affected.extend(self.inhibitions.is_target(&began).then_some(began));
+            // An alert that fires already may explain the new one.
+            if self.inhibitions.is_target(&began) {
+                affected.insert(began);
+            }
         }
     }
 
@@ -179,16 +181,16 @@ impl State {
             let source = self.find_source(context, &alert);
             let lists_before = self.inhibitions.listed_in(&alert).cloned();
             if self.inhibitions.link(&alert, source.as_ref()) {
-                let own = self
-                    .inhibitions
-                    .is_source(&alert)
-                    .then(|| alert.group.clone());
+                // What it explains is listed in another message now, so its own changes too.
+                if self.inhibitions.is_source(&alert) {
+                    changed_lists.insert(alert.group.clone());
+                }
                 let lists = [lists_before, self.inhibitions.listed_in(&alert).cloned()];
                 let others = lists
                     .into_iter()
                     .flatten()
                     .filter(|list| *list != alert.group);
-                changed_lists.extend(others.chain(own));
+                changed_lists.extend(others);
             } else if source.is_none() && self.takes_over_list(&alert) {
                 changed_lists.insert(alert.group.clone());
             }
@@ -340,8 +342,9 @@ impl Group {
         sources: &Sources,
         texts: &BTreeMap<AlertRef, String>,
     ) {
-        let (at, sent_to_all, next_revision) =
-            (context.at, self.revision_sent_to_all(), self.revision + 1);
+        let at = context.at;
+        let sent_to_all = self.revision_sent_to_all();
+        let next_revision = self.revision + 1;
         let mut decisions: BTreeMap<Option<&AlertRef>, Vec<AlertKey>> = BTreeMap::new();
         for alert in self.alerts.iter_mut().filter(|alert| alert.firing) {
             let Some(verdict) = sources.get(&alert.key) else {

@@ -39,9 +39,11 @@ impl Lost<'_> {
     /// Its end; `None` while that is not known.
     pub(super) fn end(&self) -> Option<End> {
         if self.alert.evidence_id().is_some() {
-            return self
-                .was_not_sent_again()
-                .then_some(self.not_reported(NOT_SENT_AGAIN));
+            // Its rule would have reported a recovery, so it has expired and may come again.
+            if !self.was_not_sent_again() {
+                return None;
+            }
+            return Some(self.not_reported(NOT_SENT_AGAIN));
         }
         let by_watchdog = self.end_by_watchdog()?;
         if self.asks_prometheus && self.alert.depends_on_scrape() {

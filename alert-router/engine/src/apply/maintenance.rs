@@ -5,7 +5,6 @@ use std::time::Duration;
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::describe::nodes;
-use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
 use crate::text::day_and_time;
@@ -49,15 +48,13 @@ impl State {
             .log
             .record(DecisionKind::Maintenance, reason)
             .alerts([]);
-        let changed = self
-            .groups
-            .iter()
-            .filter(|(_, group)| group.open)
-            .filter_map(|(id, group)| {
-                let until = self.maintenance_until(group, context.policy, at);
-                (until != group.maintenance_until).then(|| (id.clone(), until))
-            });
-        let changed: Vec<(GroupId, Option<Timestamp>)> = changed.collect();
+        let mut changed = Vec::new();
+        for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
+            let until = self.maintenance_until(group, context.policy, at);
+            if until != group.maintenance_until {
+                changed.push((id.clone(), until));
+            }
+        }
         for (id, until) in &changed {
             self.update_group(context.policy, id, |group| group.maintenance_until = *until);
         }
@@ -131,7 +128,8 @@ fn follows_any_node(alert: &TrackedAlert, policy: &Policy) -> bool {
 
 /// Whether two names mean the same host: `odin` and `Odin.home.arpa`.
 fn is_same(one: &str, other: &str) -> bool {
-    let (one, other) = (one.to_ascii_lowercase(), other.to_ascii_lowercase());
+    let one = one.to_ascii_lowercase();
+    let other = other.to_ascii_lowercase();
     let is_short_for = |short: &str, long: &str| {
         long.strip_prefix(short)
             .is_some_and(|rest| rest.starts_with('.'))

@@ -156,8 +156,10 @@ impl State {
         targets: &[TargetName],
         senders: &[String],
     ) {
-        let (at, policy) = (context.at, context.policy);
-        (self.started_at, self.knows_unknown) = (at, true);
+        let at = context.at;
+        let policy = context.policy;
+        self.started_at = at;
+        self.knows_unknown = true;
         self.holds_returns = true;
         self.begin_to_name_warnings();
         for target in targets {
@@ -198,7 +200,8 @@ impl Group {
     /// Adds the targets to which alerts with these labels are routed. A target stays until the
     /// episode ends.
     fn add_targets<'a>(&mut self, alert_labels: impl Iterator<Item = &'a Labels>, policy: &Policy) {
-        (self.reminder_interval, self.quiet_hours) = (None, None);
+        self.reminder_interval = None;
+        self.quiet_hours = None;
         for labels in alert_labels {
             let routes = if self.source == OWN_SOURCE {
                 vec![own_alerts::route(labels, policy)]

@@ -82,10 +82,7 @@ impl Known<'_> {
     }
 
     fn reference(&self) -> AlertRef {
-        AlertRef {
-            group: self.id.clone(),
-            key: self.alert.key.clone(),
-        }
+        self.alert.reference(self.id)
     }
 }
 
@@ -231,13 +228,11 @@ impl State {
         id: &GroupId,
         moved: &BTreeMap<AlertRef, Sent<'_>>,
     ) -> Vec<Alert> {
-        let (mut alerts, mut keys) = (Vec::new(), Vec::new());
+        let mut alerts = Vec::new();
+        let mut keys = Vec::new();
         self.update_group(context.policy, id, |group| {
             for known in group.alerts.iter_mut().filter(|alert| alert.firing) {
-                if let Some(sent) = moved.get(&AlertRef {
-                    group: id.clone(),
-                    key: known.key.clone(),
-                }) {
+                if let Some(sent) = moved.get(&known.reference(id)) {
                     alerts.extend(known.follow(sent));
                     keys.push(known.key.clone());
                 }
@@ -257,10 +252,12 @@ impl State {
         let movable = Movable::new(self.groups.iter());
         let first = |(alert, is_muted): &(Alert, bool)| {
             let same = movable.like(alert);
-            let known = same
-                .iter()
-                .find(|known| known.has_copy(alert))
-                .or(same.first().filter(|_| *is_muted))?;
+            let known = match same.iter().find(|known| known.has_copy(alert)) {
+                Some(known) => known,
+                // No webhook tells of the move of a muted alert, so its identity must do.
+                None if *is_muted => same.first()?,
+                None => return None,
+            };
             Some((
                 alert.fingerprint.clone(),
                 known.alert.key.fingerprint.clone(),
@@ -287,7 +284,9 @@ impl TrackedAlert {
         for copy in &sent.copies {
             let id = copy_id(&(&copy.labels).into());
             copies.retain(|known| *known != id);
-            copies.extend((copy.status == Status::Firing).then_some(id));
+            if copy.status == Status::Firing {
+                copies.push(id);
+            }
         }
         copies.drain(..copies.len().saturating_sub(MAX_COPIES));
         let has_ended = copies.is_empty();
@@ -308,9 +307,10 @@ impl TrackedAlert {
 
 /// The rules of this project keep the labels of an alert themselves.
 fn identity(sent: &Alert) -> Option<Identity> {
-    Evidence::of(sent)
-        .is_none()
-        .then(|| Identity::if_movable(&(&sent.labels).into()))?
+    if Evidence::of(sent).is_some() {
+        return None;
+    }
+    Identity::if_movable(&(&sent.labels).into())
 }
 
 fn copy_id(labels: &PackedLabels) -> u64 {

@@ -159,12 +159,7 @@ impl State {
             .target_states
             .get_mut(target)
             .is_some_and(|state| state.record_success(context.at));
-        let is_heard = notification.announces()
-            && context
-                .policy
-                .targets
-                .get(target)
-                .is_some_and(|target| !target.silent);
+        let is_heard = notification.announces() && context.policy.is_shared(target);
         for notified in &notification.groups {
             let reason = format!(
                 "attempt {}: {}",
@@ -181,9 +176,9 @@ impl State {
             .edits
             .as_ref()
             .or(message.as_ref().map(|message| &message.id));
-        let watched = id.filter(|_| self.takes_reactions(notification));
+        let takes_reactions = self.takes_reactions(notification);
         self.update_groups(context.policy, notification, |group, notified| {
-            if let Some(id) = watched {
+            if takes_reactions && let Some(id) = id {
                 group.watch(notification, notified, id);
             }
             group.record_delivery(context.at, notification, notified, message.clone());
@@ -287,14 +282,13 @@ impl State {
             for notified in &notification.groups {
                 if notification.announces() {
                     let policy = context.policy;
-                    let retry_at = self
-                        .knows_unknown
-                        .then(|| context.at.after(retry::REFUSED_CRITICAL));
+                    // The events of a release that did not try again must replay as they ran.
+                    let tries_again = self.knows_unknown;
                     self.update_group(policy, &notified.group, |group| {
                         group.fall_back(notified, policy);
-                        retry_at
-                            .into_iter()
-                            .for_each(|at| group.retry_refused_at(at));
+                        if tries_again {
+                            group.retry_refused_at(context.at.after(retry::REFUSED_CRITICAL));
+                        }
                     });
                 }
                 self.dead_letter(
@@ -330,11 +324,9 @@ impl State {
         let is_pair = context.policy.is_pair();
         self.update_groups(context.policy, notification, |group, _| {
             let delivery = group.delivery_state_mut(target);
-            delivery.deleted_message = delivery
-                .main_message
-                .take()
-                .map(|message| message.id)
-                .filter(|_| is_pair);
+            let deleted = delivery.main_message.take().map(|message| message.id);
+            // Only a partner could name the deleted message again.
+            delivery.deleted_message = if is_pair { deleted } else { None };
         });
     }
 }
@@ -376,12 +368,10 @@ impl Group {
     /// A new message was refused for good. Unless another target has announced it, the fallbacks
     /// get the rest of the episode.
     fn fall_back(&mut self, refused: &NotifiedGroup, policy: &Policy) {
-        let mut heard = self.delivery_states.iter().filter(|(name, _)| {
-            policy
-                .targets
-                .get(name)
-                .is_some_and(|target| !target.silent)
-        });
+        let mut heard = self
+            .delivery_states
+            .iter()
+            .filter(|(name, _)| policy.is_shared(name));
         if !heard.any(|(_, delivery)| delivery.announced_revision >= refused.revision) {
             self.fallbacks.clear();
         }
@@ -396,7 +386,8 @@ impl Group {
         notified: &NotifiedGroup,
         message: Option<MainMessage>,
     ) {
-        let (open, peak_severity) = (self.open, self.peak_severity);
+        let open = self.open;
+        let peak_severity = self.peak_severity;
         let shows_end = !open && notified.revision >= self.state_revision;
         let delivery = self.delivery_state_mut(&notification.attempt.target);
         delivery.failures = Failures::default();

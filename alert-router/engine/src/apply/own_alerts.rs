@@ -55,7 +55,8 @@ pub(super) struct OwnAlert<'a> {
 
 impl OwnAlert<'_> {
     fn alert(&self, status: Status, context: &Context<'_>) -> Alert {
-        let (at, action) = (context.at, context.commands.replace(&self.action));
+        let at = context.at;
+        let action = context.commands.replace(&self.action);
         let texts = [
             ("summary", &*self.summary),
             ("action", &action),
@@ -76,7 +77,10 @@ impl OwnAlert<'_> {
             labels: to_labels(labels),
             annotations: to_labels(texts),
             starts_at: at,
-            ends_at: (status == Status::Resolved).then_some(at),
+            ends_at: match status {
+                Status::Firing => None,
+                Status::Resolved => Some(at),
+            },
             ..Alert::default()
         }
     }
@@ -187,10 +191,7 @@ impl State {
 
     /// The group of the own alerts with this label `about`.
     pub(super) fn own_group(&self, about: &str) -> Option<(&GroupId, &Group)> {
-        let id = GroupId(hash([OWN_SOURCE, "", about]));
-        self.groups
-            .get_key_value(&id)
-            .or_else(|| self.groups.get_key_value(self.aliases.get(&id)?))
+        self.group_or_alias(&GroupId(hash([OWN_SOURCE, "", about])))
     }
 
     /// The groups of critical own alerts, each with the time at which it is repeated.

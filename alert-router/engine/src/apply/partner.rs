@@ -64,14 +64,12 @@ impl State {
 
     /// Ends the alert about a partner that is no longer in the configuration. That is no recovery.
     pub(super) fn forget_other_partners(&mut self, context: &mut Context<'_>) {
-        let (at, name) = (
-            context.at,
-            context
-                .policy
-                .partner
-                .as_ref()
-                .map(|partner| partner.name.as_str()),
-        );
+        let at = context.at;
+        let name = context
+            .policy
+            .partner
+            .as_ref()
+            .map(|partner| partner.name.as_str());
         let is_other = |group: &Group| {
             group
                 .firing()
@@ -224,13 +222,12 @@ impl Group {
             .targets
             .get(target)
             .is_some_and(|target| target.can.edit);
-        let (open, peak_severity, unknown) = (
-            self.open,
-            self.peak_severity,
-            self.unknown_since().is_some(),
-        );
+        let open = self.open;
+        let peak_severity = self.peak_severity;
+        let unknown = self.unknown_since().is_some();
         let delivery = self.delivery_state_mut(target);
-        (delivery.failures, delivery.given_up) = (Failures::default(), false);
+        delivery.failures = Failures::default();
+        delivery.given_up = false;
         delivery.thread_root = delivery.thread_root.take().or_else(|| thread_root.clone());
         delivery.main_message = delivery.main_message.take().or_else(|| message.clone());
         match *what {
@@ -241,7 +238,8 @@ impl Group {
                 if sent_revision == 0 || !can_edit || severity == Severity::Info {
                     delivery.sent_revision = at.revision;
                 }
-                (delivery.announced_revision, delivery.end_sent) = (at.revision, false);
+                delivery.announced_revision = at.revision;
+                delivery.end_sent = false;
                 delivery.sent_severity = delivery.sent_severity.max(Some(severity));
                 delivery.sent_at = delivery.sent_at.max(*sent_at);
                 self.heard_revision = self.heard_revision.max(at.revision);
@@ -251,15 +249,19 @@ impl Group {
             }
             What::Message => {}
             What::Content => {
-                (delivery.sent_revision, delivery.shows_unknown) = (at.revision, unknown)
+                delivery.sent_revision = at.revision;
+                delivery.shows_unknown = unknown;
             }
             What::Data { unknown } => {
-                (delivery.shows_unknown, delivery.data_sent_at) = (unknown, Some(context.at))
+                delivery.shows_unknown = unknown;
+                delivery.data_sent_at = Some(context.at);
             }
             What::End => {
-                (delivery.sent_revision, delivery.announced_revision) = (at.revision, at.revision);
+                delivery.sent_revision = at.revision;
+                delivery.announced_revision = at.revision;
                 delivery.sent_severity = delivery.sent_severity.max(Some(peak_severity));
-                (delivery.sent_at, delivery.end_sent) = (delivery.sent_at.max(*sent_at), !open);
+                delivery.sent_at = delivery.sent_at.max(*sent_at);
+                delivery.end_sent = !open;
             }
         }
     }

@@ -29,7 +29,8 @@ impl Group {
         id: &GroupId,
         webhook_reason: &str,
     ) {
-        let (at, policy) = (context.at, context.policy);
+        let at = context.at;
+        let policy = context.policy;
         self.acknowledged_at
             .take_if(|since| at.since(*since) >= ACKNOWLEDGED);
         self.expire_mutes(at);
@@ -40,9 +41,11 @@ impl Group {
             .uninhibited()
             .any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
         let severity = self.severity();
-        let may_remind =
-            self.open && still_reported && severity > Severity::Info && !self.is_quiet(at);
-        let Some(last_message) = self.last_message_at().filter(|_| may_remind) else {
+        // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
+        if !self.open || !still_reported || severity == Severity::Info || self.is_quiet(at) {
+            return;
+        }
+        let Some(last_message) = self.last_message_at() else {
             return;
         };
         let interval = self.interval(policy);
@@ -68,9 +71,14 @@ impl Group {
     /// When [`Group::remind_if_due`] should be asked next, if nothing repeats the group; `None`
     /// before its first message.
     pub(super) fn next_reminder_at(&self, policy: &Policy) -> Option<Timestamp> {
-        let acknowledged = self.acknowledged_at.filter(|_| self.is_acknowledged());
         let due = self.last_message_at()?.after(self.interval(policy));
-        Some(acknowledged.map_or(due, |since| due.max(since.after(ACKNOWLEDGED))))
+        // "I'm on it" postpones the reminder, unless another alert has begun since.
+        if self.is_acknowledged()
+            && let Some(since) = self.acknowledged_at
+        {
+            return Some(due.max(since.after(ACKNOWLEDGED)));
+        }
+        Some(due)
     }
 
     /// Whether a person needs no reminder. A group has one for all its alerts, so the most severe

@@ -36,10 +36,7 @@ impl State {
             .filter(|(_, group)| group.open)
             .flat_map(|(id, group)| group.firing().map(move |alert| (id, alert)));
         let question = |(id, alert): (&GroupId, &TrackedAlert)| ScrapeQuestion {
-            alert: AlertRef {
-                group: id.clone(),
-                key: alert.key.clone(),
-            },
+            alert: alert.reference(id),
             labels: alert.labels.to_labels(),
             last: alert.scraped().map(|scraped| scraped.answer),
             was_away: alert.scraped().is_some_and(|scraped| scraped.was_away),
@@ -70,10 +67,13 @@ impl State {
         }
         // An alert that is in two groups has the same answer in both.
         let ids: Vec<GroupId> = by_group.keys().map(|id| (*id).clone()).collect();
-        let (answers, at): (BTreeMap<&AlertKey, Scrape>, _) =
-            (by_group.into_values().flatten().collect(), context.at);
+        let answers: BTreeMap<&AlertKey, Scrape> = by_group.into_values().flatten().collect();
+        let at = context.at;
         self.judge(context, &ids, |alert, doubts| {
-            if let Some(answer) = answers.get(&alert.key).filter(|_| alert.is_lost()) {
+            // It may have been sent again while Prometheus was asked.
+            if alert.is_lost()
+                && let Some(answer) = answers.get(&alert.key)
+            {
                 doubts.scraped(alert, *answer, at);
             }
         });
@@ -90,6 +90,9 @@ impl ScrapeQuestion {
             Scrape::Unsettled if self.last == Some(Scrape::Pending) => Scrape::Pending,
             _ => answer,
         };
-        (self.last != Some(answer)).then(|| (self.alert.clone(), answer))
+        if self.last == Some(answer) {
+            return None;
+        }
+        Some((self.alert.clone(), answer))
     }
 }

@@ -113,8 +113,11 @@ fn rules_missing(sender: &str) -> OwnAlert<'static> {
 impl Group {
     /// The sender whose silence it reports.
     pub(super) fn silent_sender(&self) -> Option<&str> {
+        // Any rule can set the label `about`.
+        if !self.is_own() {
+            return None;
+        }
         self.firing()
-            .filter(|_| self.is_own())
             .find_map(|alert| alert.labels.get("about")?.strip_prefix(SILENT))
     }
 }
@@ -122,9 +125,11 @@ impl Group {
 impl State {
     /// Reports the senders that have been silent for too long.
     pub(super) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
-        let (mut silent, started_at) = (Vec::new(), self.started_at);
+        let mut silent = Vec::new();
         for (name, sender) in self.senders.iter().filter(|(_, sender)| !sender.silent) {
-            if let Some(since) = sender.silent_since(name, context.at, context.policy, started_at) {
+            if let Some(since) =
+                sender.silent_since(name, context.at, context.policy, self.started_at)
+            {
                 silent.push((name.clone(), since));
             }
         }
@@ -162,8 +167,11 @@ impl State {
         };
         let since = sender.silent_since(name, context.at, context.policy, Timestamp::default());
         let has_never_arrived = since == Some(Timestamp::default());
-        let silent_for =
-            (!has_never_arrived).then(|| context.at.since(since.unwrap_or(sender.last_webhook_at)));
+        let silent_for = if has_never_arrived {
+            None
+        } else {
+            Some(context.at.since(since.unwrap_or(sender.last_webhook_at)))
+        };
         let cause = self.outage_of(name).map(|outage| outage.cause);
         self.receive_own_alert(
             context,
@@ -268,7 +276,11 @@ impl State {
             }
             None => found.is_none(),
         };
-        (!is_known).then(|| chain::event(name, found))
+        // A break that is not certain yet needs each finding, because they add up its duration.
+        if is_known {
+            return None;
+        }
+        Some(chain::event(name, found))
     }
 
     /// Applies the event of [`State::probed`].
@@ -294,8 +306,8 @@ impl State {
             .outage
             .get_or_insert_with(|| Outage::new(name, cause, context.at));
         outage.record(cause, context.policy, context.at);
-        let (is_certain, since) = (outage.is_certain, outage.since);
-        if is_certain && self.senders.get(name).is_none_or(|sender| !sender.silent) {
+        let since = outage.since;
+        if outage.is_certain && self.senders.get(name).is_none_or(|sender| !sender.silent) {
             self.report_silent_sender(context, name, since);
         } else if has_changed {
             self.describe_silence(context, name);

@@ -79,20 +79,19 @@ impl State {
     ) -> Vec<(TargetName, Timestamp)> {
         let ready_at = |target: &TargetName| {
             let target_state = self.target_states.get(target)?;
-            let pending = plan::pending_or_fallback(group, target, policy, &self.target_states);
+            if let Some(pending) =
+                plan::pending_or_fallback(group, target, policy, &self.target_states)
+            {
+                return Some(pending.ready_at);
+            }
             let is_same = |notified: &NotifiedGroup| {
                 notified.group == *id && notified.episode == group.episode
             };
-            let in_flight = || {
-                target_state
-                    .in_flight
-                    .as_ref()?
-                    .groups
-                    .iter()
-                    .any(is_same)
-                    .then(Timestamp::default)
-            };
-            pending.map(|pending| pending.ready_at).or_else(in_flight)
+            // The group must keep its alerts until the outcome of the attempt is known.
+            if target_state.in_flight.as_ref()?.groups.iter().any(is_same) {
+                return Some(Timestamp::default());
+            }
+            None
         };
         group
             .delivery_states

@@ -67,25 +67,21 @@ impl State {
             let Some(mut group) = self.take_out(id) else {
                 continue;
             };
-            let (heartbeats, unknown) = (
-                self.heartbeats(context, &group.source),
-                group.unknown().count(),
-            );
+            let heartbeats = self.heartbeats(context, &group.source);
+            let unknown = group.unknown().count();
             let was_away = group
                 .review_at
                 .is_some_and(|due| context.at.since(due) > SHARED_REVIEW / 2);
             let mut doubts = Doubts::default();
             for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
+                // A router that did not run could not hear the other Prometheus, so it waits anew.
                 if was_away
                     && heartbeats.are_shared
                     && alert.is_lost()
                     && alert.evidence_id().is_none()
+                    && let Some(doubt) = &mut alert.certainty_mut().doubt
                 {
-                    alert
-                        .certainty_mut()
-                        .doubt
-                        .iter_mut()
-                        .for_each(|doubt| doubt.noticed_at = context.at);
+                    doubt.noticed_at = context.at;
                 }
                 judge(alert, &mut doubts);
                 review(
@@ -98,7 +94,9 @@ impl State {
             }
             self.record_ends(&group, &doubts.ended().collect());
             group.conclude(context, id, &doubts, &heartbeats);
-            changed.extend((group.unknown().count() != unknown).then(|| id.clone()));
+            if group.unknown().count() != unknown {
+                changed.push(id.clone());
+            }
             self.put_back(context.policy, id.clone(), group);
         }
         // Only now, so that an alert is not announced because the one that explains it was judged
@@ -165,7 +163,10 @@ impl State {
         };
         let ids = self.groups_with(source, |alert| alert.doubt().is_some() || is_listed(alert));
         self.judge(context, &ids, |alert, doubts| {
-            if let Some(report) = report.filter(|_| heartbeat.covers(alert)) {
+            // The Watchdog alert of one Prometheus says nothing about the alerts of another.
+            if let Some(report) = report
+                && heartbeat.covers(alert)
+            {
                 read_report(alert, report, doubts, at);
             }
         });
@@ -178,7 +179,8 @@ impl State {
         source: &str,
         since: Timestamp,
     ) {
-        let (at, ids) = (context.at, self.groups_with(source, |_| self.knows_unknown));
+        let at = context.at;
+        let ids = self.groups_with(source, |_| self.knows_unknown);
         self.judge(context, &ids, |alert, doubts| {
             if alert.doubt().is_none() {
                 doubts.raise(

@@ -197,7 +197,8 @@ impl State {
         let at = context.at;
         // A group that was not open has no alert that inhibits others.
         let revision_before = if group.open { group.revision } else { 0 };
-        let (unknown_before, held_before) = (group.unknown().count(), group.maintenance_until);
+        let unknown_before = group.unknown().count();
+        let held_before = group.maintenance_until;
         GroupUpdate {
             context,
             received,
@@ -222,7 +223,8 @@ impl State {
         }
         let needs_review =
             group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());
-        let (unknown, held) = (group.unknown().count(), group.maintenance_until);
+        let unknown = group.unknown().count();
+        let held = group.maintenance_until;
         self.put_back(context.policy, id.clone(), group);
         self.update_inhibitions(context, id, revision_before);
         if held > held_before {
@@ -277,10 +279,7 @@ impl State {
     /// same labels and a common alert.
     fn known_group(&self, source: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
         let id = group_id(source, webhook);
-        let by_key = self
-            .groups
-            .get_key_value(&id)
-            .or_else(|| self.groups.get_key_value(self.aliases.get(&id)?));
+        let by_key = self.group_or_alias(&id);
         if let Some((id, group)) = by_key
             && group.open
         {
@@ -307,7 +306,7 @@ impl State {
 
     fn record_receiver(&mut self, received: &ReceivedWebhook<'_>) {
         let is_sent = !received.webhook.group_key.starts_with(FROM_API);
-        if let Some(sender) = self.senders.get_mut(received.source).filter(|_| is_sent) {
+        if is_sent && let Some(sender) = self.senders.get_mut(received.source) {
             sender.record_receiver(&received.webhook.receiver);
         }
     }

@@ -289,7 +289,8 @@ impl AffectedObject {
             Some(host) if self.kind.scope == Scope::Host && self.host != first.host => {
                 Some(format!("{host} {}", self.name))
             }
-            _ => (self.name != first.name).then(|| self.name.clone()),
+            _ if self.name == first.name => None,
+            _ => Some(self.name.clone()),
         }
     }
 }
@@ -348,7 +349,11 @@ fn runs_beside_prometheus(labels: &PackedLabels) -> bool {
 /// that pod.
 pub(crate) fn host(labels: &PackedLabels) -> Option<String> {
     node(labels).or_else(|| {
-        let pod = value(labels, "pod").filter(|_| !is_from_kubernetes(labels))?;
+        // That pod is the affected object, and not the place of one.
+        if is_from_kubernetes(labels) {
+            return None;
+        }
+        let pod = value(labels, "pod")?;
         Some(in_namespace(labels, deployment_of(&pod).unwrap_or(&pod)))
     })
 }
@@ -362,7 +367,10 @@ pub(crate) fn node(labels: &PackedLabels) -> Option<String> {
     // Of all exporters in pods, only the node exporter listens on the node's own address.
     let in_pod =
         value(labels, "pod").is_some_and(|pod| !pod.contains("node")) && is_address(&instance);
-    (!in_pod).then(|| bare(&instance).to_owned())
+    if in_pod {
+        return None;
+    }
+    Some(bare(&instance).to_owned())
 }
 
 /// Whether the label `pod` names a pod that Kubernetes reports about, and not the one that was
@@ -396,9 +404,11 @@ fn value(labels: &PackedLabels, name: &str) -> Option<String> {
     let exported = labels
         .iter()
         .find(|(label, _)| label.strip_prefix("exported_") == Some(name));
-    let value = exported
-        .map(|(_, value)| value)
-        .or_else(|| labels.get(name).filter(|_| !is_of_reporter(labels, name)))?;
+    let value = match exported {
+        Some((_, value)) => value,
+        None if is_of_reporter(labels, name) => return None,
+        None => labels.get(name)?,
+    };
     Some(cut(&clean(value), MAX_NAME)).filter(|value| !value.is_empty())
 }
 

@@ -55,8 +55,8 @@ impl<'a> Causes<'a> {
         let rank = CAUSES
             .iter()
             .position(|name| alert.labels.get("alertname") == Some(name));
-        if let Some((rank, host)) =
-            rank.and_then(|rank| Some((rank, affected_object::host(&alert.labels)?)))
+        if let Some(rank) = rank
+            && let Some(host) = affected_object::host(&alert.labels)
         {
             let known = self
                 .by_host
@@ -68,7 +68,10 @@ impl<'a> Causes<'a> {
 
     /// The group that explains why the alerts of another one are unknown.
     pub(crate) fn of(&self, id: &GroupId, group: &Group) -> Option<&'a GroupId> {
-        group.unknown().next().filter(|_| group.open)?;
+        // The alerts of a stale group need no cause any more.
+        if !group.open || group.unknown().next().is_none() {
+            return None;
+        }
         self.find(id, group, group.unknown())
     }
 

@@ -82,13 +82,14 @@ fn distinguishing_label(alerts: &[&TrackedAlert]) -> Option<String> {
 
 /// The first alert as a sentence, and the names of the others as far as there is room.
 fn first_and_names(alerts: &[&TrackedAlert], room: usize) -> String {
-    let (first, others) = (ThirdParty::new(alerts[0]), alerts.len() - 1);
-    let (sentence, headline) = (first.sentence(), first.headline());
+    let first = ThirdParty::new(alerts[0]);
+    let others = alerts.len() - 1;
+    let headline = first.headline();
     let clause = first_clause(&headline).to_owned();
     let sentences = if summary_has_place(alerts[0]) {
         vec![full_text(alerts[0])]
     } else {
-        vec![sentence, headline, clause]
+        vec![first.sentence(), headline, clause]
     };
     let (noun, names) = name_others(alerts);
     let more = format!(", and {others} more{noun}");
@@ -153,9 +154,12 @@ fn same_clause(alerts: &[&TrackedAlert], room: usize) -> Option<String> {
         .map(|alert| label_value(alert, &label))
         .collect();
     if host(&alerts[0].labels).is_some_and(|host| host == values[0]) {
-        let same = clauses.iter().all(|(_, clause)| *clause == first);
-        return same
-            .then(|| with_names(&format!("{first} on {} hosts", alerts.len()), &values, room));
+        // The hosts can only be counted if all have the same fault.
+        if clauses.iter().any(|(_, clause)| *clause != first) {
+            return None;
+        }
+        let clause = format!("{first} on {} hosts", alerts.len());
+        return Some(with_names(&clause, &values, room));
     }
     const PLACEHOLDER: &str = "\u{1}";
     let without_value =
@@ -164,20 +168,27 @@ fn same_clause(alerts: &[&TrackedAlert], room: usize) -> Option<String> {
     let same = clauses.iter().zip(&values).all(|((place, clause), value)| {
         *place == first_place && without_value(clause, value) == template
     });
-    (same && template.contains(PLACEHOLDER)).then(|| {
-        let clause = template.replacen(
-            PLACEHOLDER,
-            &format!("{} {}", alerts.len(), plural(&label)),
-            1,
-        );
-        with_names(&format!("{first_place}: {clause}"), &values, room)
-    })
+    // The count takes the place of the label and its value, so the clause must have them.
+    if !same || !template.contains(PLACEHOLDER) {
+        return None;
+    }
+    let clause = template.replacen(
+        PLACEHOLDER,
+        &format!("{} {}", alerts.len(), plural(&label)),
+        1,
+    );
+    Some(with_names(
+        &format!("{first_place}: {clause}"),
+        &values,
+        room,
+    ))
 }
 
 /// For other alerts of our convention: `home/wiki: has been down for 15 min, also home/photos`.
 /// Those without room are counted.
 fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
-    let (first, others) = (place_and_clause(&full_text(alerts[0])), alerts.len() - 1);
+    let first = place_and_clause(&full_text(alerts[0]));
+    let others = alerts.len() - 1;
     let names = alerts[1..]
         .iter()
         .take(MAX_OTHERS)

@@ -47,10 +47,11 @@ impl Identity {
     pub(crate) fn if_movable(labels: &PackedLabels) -> Option<Self> {
         labels.get("instance")?;
         let reporter = Reporter::of(labels);
-        let pods = labels
-            .get("pod")
-            .filter(|_| matches!(reporter, Reporter::Exporter | Reporter::Itself));
-        let pods = pods.and_then(pods_like);
+        let pods = match reporter {
+            // Only with these does `pod` name the scraped pod, whose workload counts.
+            Reporter::Exporter | Reporter::Itself => labels.get("pod").and_then(pods_like),
+            _ => None,
+        };
         let changes = |name: &str| match name {
             "pod" if pods.is_some() => true,
             _ => is_of_reporter(labels, name) || changes_with_pod(labels, reporter, name),
@@ -128,8 +129,13 @@ fn pods_like(pod: &str) -> Option<String> {
     let is_plain = owner
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    (owner != pod && is_plain)
-        .then(|| format!("{owner}-([013{GENERATED}]{{6,10}}-)?[{GENERATED}]{{5,15}}"))
+    // The name is not escaped, so it must have no character of a regular expression.
+    if owner == pod || !is_plain {
+        return None;
+    }
+    Some(format!(
+        "{owner}-([013{GENERATED}]{{6,10}}-)?[{GENERATED}]{{5,15}}"
+    ))
 }
 
 #[cfg(test)]

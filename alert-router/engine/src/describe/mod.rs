@@ -203,7 +203,8 @@ pub(crate) fn place_among<'a>(
 pub(crate) fn group_host(group: &Group) -> Option<String> {
     let mut hosts = group.firing().map(|alert| host(&alert.labels));
     let first = hosts.next()??;
-    hosts
-        .all(|host| host.as_ref() == Some(&first))
-        .then_some(first)
+    if hosts.any(|host| host.as_ref() != Some(&first)) {
+        return None;
+    }
+    Some(first)
 }

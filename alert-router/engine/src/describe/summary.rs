@@ -48,7 +48,7 @@ pub(crate) fn description(alert: &TrackedAlert) -> Option<String> {
     } else {
         tidy(&text, labels, host(labels).as_deref())
     };
-    (!text.is_empty()).then_some(text)
+    if text.is_empty() { None } else { Some(text) }
 }
 
 /// The first thing to do.

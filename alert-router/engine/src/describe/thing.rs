@@ -48,7 +48,11 @@ pub(crate) fn deployment_of(pod: &str) -> Option<&str> {
         return Some(before);
     }
     let (deployment, hash) = before.rsplit_once('-')?;
-    (last.len() == 5 && (6..=10).contains(&hash.len()) && is_generated(hash)).then_some(deployment)
+    // A ReplicaSet adds the hash of its template, and then five characters for each pod.
+    if last.len() == 5 && (6..=10).contains(&hash.len()) && is_generated(hash) {
+        return Some(deployment);
+    }
+    None
 }
 
 fn is_generated(part: &str) -> bool {

@@ -43,10 +43,11 @@ impl<'a> ThirdParty<'a> {
             .next()
             .unwrap_or_else(|| spaced_name(&clean(labels.get("alertname").unwrap_or_default())));
         // A summary of several sentences contains everything that its author wants in the line.
-        let details = texts
-            .filter(|_| !summary.contains(". "))
-            .flat_map(|text| sentences(&text))
-            .collect();
+        let details = if summary.contains(". ") {
+            Vec::new()
+        } else {
+            texts.flat_map(|text| sentences(&text)).collect()
+        };
         Self {
             labels,
             object,
@@ -95,7 +96,8 @@ impl<'a> ThirdParty<'a> {
             Some(_) => self
                 .with_object_name(detail)
                 .or_else(|| self.if_object_named(detail)),
-            None => for_people.then(|| detail.to_owned()),
+            None if for_people => Some(detail.to_owned()),
+            None => None,
         };
         line.filter(|line| fits(line))
     }
@@ -142,6 +144,10 @@ impl<'a> ThirdParty<'a> {
             let plain = trim_punctuation(word);
             if at > 0 && is_one_of(VERBS, plain) {
                 let rest = &sentence[at..];
+                // The line would name the object twice.
+                if object.is_named_in(rest) {
+                    return None;
+                }
                 // A pod is recognised by its name alone.
                 let nouns = if object.kind == &POD {
                     String::new()
@@ -149,7 +155,7 @@ impl<'a> ThirdParty<'a> {
                     capitalize(&nouns.join(" "))
                 };
                 let named = format!("{nouns} {} {rest}", object.name);
-                return (!object.is_named_in(rest)).then(|| object.on_host(named.trim_start()));
+                return Some(object.on_host(named.trim_start()));
             }
             if self.is_noun(plain, object) {
                 nouns.push(plain);

@@ -15,7 +15,10 @@ const LABEL_DUMPS: [&str; 4] = [" VALUE =", " VALUE:", " LABELS =", " LABELS:"];
 pub(super) fn annotation(alert: &TrackedAlert, name: &str) -> Option<String> {
     let text = clean(alert.annotations.get(name)?);
     let text = text.trim_start_matches(MARKS);
-    (!text.is_empty()).then(|| text.to_owned())
+    if text.is_empty() {
+        return None;
+    }
+    Some(text.to_owned())
 }
 
 /// Removes what a person does not need from a rule's text, and replaces the exporter's address with
@@ -29,7 +32,11 @@ pub(super) fn tidy(text: &str, labels: &PackedLabels, host: Option<&str>) -> Str
     let mut text = text[..end].trim_end_matches(['.', ' ']).replace('`', "");
     let instance = labels.get("instance").unwrap_or_default();
     text = text.replace(&format!(" (instance {instance})"), "");
-    if let Some(host) = host.filter(|_| instance.contains(':') && !instance.contains("://")) {
+    // A URL is what a probe checks, and not the address of an exporter.
+    if let Some(host) = host
+        && instance.contains(':')
+        && !instance.contains("://")
+    {
         text = text.replace(instance, host);
     }
     // A single cluster often has no name. If there are several, the name is shown among the labels.

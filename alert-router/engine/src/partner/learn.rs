@@ -64,7 +64,10 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
                 .extend(found.map(|found| (at(candidate.id, candidate.group), found)));
         }
     }
-    (learned != Learned::default()).then_some(learned)
+    if learned == Learned::default() {
+        return None;
+    }
+    Some(learned)
 }
 
 /// It counts only for alerts that the person has seen.
@@ -78,7 +81,10 @@ fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement>
             lasts && (began_before || starts_at == alert.senders_start())
         })
     });
-    (known.closed_at.is_none() && was_seen).then_some(theirs)
+    if known.closed_at.is_some() || !was_seen {
+        return None;
+    }
+    Some(theirs)
 }
 
 /// The partner's messages about the alerts that fire here, as far as they are new or have other
@@ -132,20 +138,24 @@ fn with_own_starts(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
 fn end(state: &State, group: &Group, known: &KnownGroup) -> Option<End> {
     let is_complete =
         group.firing().next().is_some() && group.truncated_alerts == 0 && group.dropped_alerts == 0;
-    let is_over = || group.firing().all(|alert| has_ended(known, group, alert));
+    // The end closes the whole group, so every alert of it must be known here.
+    if !is_complete || group.is_own() {
+        return None;
+    }
+    let end = known.end?;
     let was_away = known
         .closed_at
         .is_some_and(|closed_at| closed_at < state.started_at);
     // Without evidence, a partner that was cut off from an exporter takes that for an end.
-    let is_believed = |end: &End, alert: &TrackedAlert| {
+    let is_believed = |alert: &TrackedAlert| {
         let is_proven = alert.evidence_id().is_some() && end.ending != Ending::NoLongerReported;
         is_proven || was_away || alert.doubt().is_some()
     };
-    let end = known
-        .end
-        .filter(|_| is_complete && !group.is_own() && is_over())?;
-    group
+    if group
         .firing()
-        .all(|alert| is_believed(&end, alert))
-        .then_some(end)
+        .all(|alert| has_ended(known, group, alert) && is_believed(alert))
+    {
+        return Some(end);
+    }
+    None
 }

@@ -146,7 +146,11 @@ pub(crate) fn report(
             .filter(|(name, _)| policy.is_shared(name))
             .map(target)
             .collect(),
-        knowledge: with_knowledge.then(|| knowledge(state, policy)),
+        knowledge: if with_knowledge {
+            Some(knowledge(state, policy))
+        } else {
+            None
+        },
     }
 }
 
@@ -163,16 +167,20 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
             .filter(|(name, _)| policy.is_shared(name));
         let targets = targets
             .filter_map(|(name, _)| Some((name.clone(), delivery(state, policy, group, name)?)));
-        let since = group.acknowledged_at.filter(|_| group.is_acknowledged());
-        let version = group.acknowledgement_version;
+
         groups
             .entry(group_key(id, group))
             .or_default()
             .push(KnownGroup {
                 alerts: firings(group),
-                closed_at: group.closed_at.filter(|_| !group.open),
-                end: group.end.filter(|_| !group.open && !group.stale),
-                acknowledgement: (version > 0).then_some(Acknowledgement { version, since }),
+                // A group that is open again may still have the end of its last episode.
+                closed_at: if group.open { None } else { group.closed_at },
+                end: if group.open || group.stale {
+                    None
+                } else {
+                    group.end
+                },
+                acknowledgement: acknowledgement(group),
                 watched: group.watched.clone(),
                 watched_firings: if group.watched.is_empty() {
                     Firings::new()
@@ -188,6 +196,21 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
         maintenance: state.partner.orders.clone(),
         weekly_reports: state.weekly_reports.clone(),
     }
+}
+
+/// What a person last said about working on a group; `None` if nobody has said anything.
+fn acknowledgement(group: &Group) -> Option<Acknowledgement> {
+    let version = group.acknowledgement_version;
+    if version <= 0 {
+        return None;
+    }
+    // It no longer holds once another alert has begun.
+    let since = if group.is_acknowledged() {
+        group.acknowledged_at
+    } else {
+        None
+    };
+    Some(Acknowledgement { version, since })
 }
 
 /// Of a finished group only the history is left.
@@ -230,6 +253,10 @@ fn delivery(
             ..KnownDelivery::default()
         });
     };
+    // The partner must not take as sent what was given up here.
+    if sent.given_up {
+        return None;
+    }
     let announces =
         pending.is_some_and(|kind| kind.is_new_alert() || kind == Kind::Digest(Digest::Infos));
     // An info alert joins its group without a message of its own.
@@ -246,7 +273,7 @@ fn delivery(
         .map(|alert| alert_hash(&alert.key.fingerprint));
     let mut untold: Vec<u64> = untold.collect();
     untold.sort_unstable();
-    (!sent.given_up).then(|| KnownDelivery {
+    Some(KnownDelivery {
         sent_at: sent.last_message_at(),
         severity: sent.sent_severity,
         untold,

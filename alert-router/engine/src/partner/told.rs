@@ -42,7 +42,11 @@ pub(super) fn told(
             };
             let what = both.what(candidate, policy)?;
             // Without a message to edit, the end is complete.
-            let message = both.usable_message().filter(|_| what != What::End).cloned();
+            let message = if what == What::End {
+                None
+            } else {
+                both.usable_message().cloned()
+            };
             Some(Told {
                 target: target.clone(),
                 what,
@@ -55,12 +59,16 @@ pub(super) fn told(
 
 /// Whether the partner's episode, which is over, contained this firing.
 pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert) -> bool {
-    let (Some(closed_at), Some((starts_at, _))) = (known.closed_at, known.firing_of(alert)) else {
+    let Some(closed_at) = known.closed_at else {
+        return false;
+    };
+    let Some((starts_at, _)) = known.firing_of(alert) else {
         return false;
     };
     // The Prometheus of a machine that returns may send its old alert before its router has asked
     // the partner.
-    if let (Some(doubt), Some(end)) = (alert.doubt(), known.end)
+    if let Some(doubt) = alert.doubt()
+        && let Some(end) = known.end
         && doubt.reason == Reason::NoData
         && end.ending == Ending::Recovered
         && doubt.since < end.at
@@ -198,9 +206,10 @@ impl Both<'_> {
     }
 
     fn knows(&self, alert: &TrackedAlert) -> bool {
-        let (Some(sent_at), Some((starts_at, lasts))) =
-            (self.theirs.sent_at, self.known.firing_of(alert))
-        else {
+        let Some(sent_at) = self.theirs.sent_at else {
+            return false;
+        };
+        let Some((starts_at, lasts)) = self.known.firing_of(alert) else {
             return false;
         };
         let is_sent_since = |at: Timestamp| sent_at.after(SLACK) >= at;

@@ -49,10 +49,12 @@ pub(crate) fn next(
     // The reason comes before what follows from it.
     let is_report = |candidate: &Candidate<'_>| candidate.group.is_about_partner();
     let only_report = |candidate: &Candidate<'_>| {
-        (is_report(candidate)
-            && candidate.pending.kind.is_new_alert()
-            && candidate.pending.failures == 0)
-            .then_some(now)
+        let pending = &candidate.pending;
+        // A report that fails must not hold back the alerts.
+        if is_report(candidate) && pending.kind.is_new_alert() && pending.failures == 0 {
+            return Some(now);
+        }
+        None
     };
     if turn.is_down
         && let report @ Next::Notification(_) =
@@ -67,9 +69,9 @@ pub(crate) fn next(
         &|candidate| match turn.begins_at(view, candidate) {
             _ if is_report(candidate) => Some(now),
             at if at > now => Some(at),
-            at => told(view, policy, target, candidate)
-                .is_none()
-                .then_some(at),
+            // The partner has sent it, which the next event records.
+            _ if told(view, policy, target, candidate).is_some() => None,
+            at => Some(at),
         },
     );
     if let Next::Notification(notification) = &mut next {
@@ -81,7 +83,11 @@ pub(crate) fn next(
         // A machine that returns brings alerts about its own absence, and echoes. Once these are
         // over, they need no sound.
         let is_old = |group: &Group| {
-            is_about_a_router(group) || group.alerts.iter().all(|alert| may_be_echo(view, alert))
+            is_about_a_router(group)
+                || group
+                    .alerts
+                    .iter()
+                    .all(|alert| echo_wait(view, alert).is_some())
         };
         notification.quiet |= notification.kind == Kind::ResolvedLate && groups.clone().all(is_old);
         notification.possibly_repeated |=
@@ -116,8 +122,9 @@ pub(crate) fn oldest_due(
 /// from an exporter.
 fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_>) -> Timestamp {
     let can_be_disputed = !group.open && !group.is_own() && view.targets.is_some();
-    let Some(closed_at) = group.closed_at.filter(|_| can_be_disputed) else {
-        return Timestamp::default();
+    let closed_at = match group.closed_at {
+        Some(closed_at) if can_be_disputed => closed_at,
+        _ => return Timestamp::default(),
     };
     let without_evidence = || {
         group
@@ -154,11 +161,10 @@ fn echo_wait(view: &PartnerView, alert: &TrackedAlert) -> Option<Timestamp> {
     }
     let came_with_return =
         (view.answers_since..view.answers_since.after(ECHO_WAIT)).contains(&alert.received_at);
-    came_with_return.then(|| alert.received_at.after(ECHO_WAIT))
-}
-
-fn may_be_echo(view: &PartnerView, alert: &TrackedAlert) -> bool {
-    echo_wait(view, alert).is_some()
+    if came_with_return {
+        return Some(alert.received_at.after(ECHO_WAIT));
+    }
+    None
 }
 
 /// A message waits if all its new alerts may be such echoes.

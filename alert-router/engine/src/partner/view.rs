@@ -32,7 +32,8 @@ impl PartnerView {
         self.is_away = false;
         let difference = now.0.saturating_sub(report.now.0);
         if let Some(knowledge) = report.knowledge {
-            (self.knowledge, self.shifted_ms) = (knowledge, 0);
+            self.knowledge = knowledge;
+            self.shifted_ms = 0;
         }
         if difference.abs_diff(self.shifted_ms) > CLOCK_NOISE_MS {
             self.knowledge

@@ -26,10 +26,8 @@ pub(crate) fn pending_or_fallback(
         kind if !kind.is_new_alert() => return Some(own),
         _ => {}
     }
-    let is_regular = |other: &&TargetName| {
-        !group.fallbacks.contains_key(other)
-            && policy.targets.get(other).is_some_and(|other| !other.silent)
-    };
+    let is_regular =
+        |other: &&TargetName| !group.fallbacks.contains_key(other) && policy.is_shared(other);
     let mut unaccepted: Option<Unaccepted> = None;
     for other in group.delivery_states.keys().filter(is_regular) {
         let other_state = target_states.get(other)?;

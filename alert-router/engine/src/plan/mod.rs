@@ -98,9 +98,11 @@ pub(crate) fn next_of(
             .min();
         from.is_some_and(|from| from <= now)
     });
-    let otherwise = later
-        .filter(|_| pending.len() < all)
-        .map_or(Next::Idle, Next::WaitUntil);
+    // If something was left out for its turn, the worker must ask again without an event.
+    let otherwise = match later {
+        Some(later) if pending.len() < all => Next::WaitUntil(later),
+        _ => Next::Idle,
+    };
     let selection = select(pending, target_state, now, max_single);
     compose(selection, policy, target, target_state, now).map_or(otherwise, |notification| {
         Next::Notification(Box::new(notification))
@@ -212,7 +214,11 @@ fn digest_for(
             && candidate.group.started_at() < target_state.added_at
     };
     let several = ready.iter().filter(fired_before_target).count() > 1;
-    (priority == Priority::Warning && several).then_some(Digest::AlreadyFiring)
+    // A new target gets the old warnings in one message. A critical alert keeps its own.
+    if priority == Priority::Warning && several {
+        return Some(Digest::AlreadyFiring);
+    }
+    None
 }
 
 /// Whether a notification may be part of a digest of this kind.
@@ -414,16 +420,14 @@ fn notified_group(
         (true, _) => Vec::new(),
         (false, _) => group.unsent_alerts(delivery.sent_revision),
     };
-    let (id, severity) = (candidate.id.clone(), group.severity());
-    let unknown = group.unknown_since().is_some();
     NotifiedGroup {
-        group: id,
+        group: candidate.id.clone(),
         episode: group.episode,
         revision: group.revision,
-        severity,
+        severity: group.severity(),
         alerts,
         news,
-        unknown,
+        unknown: group.unknown_since().is_some(),
     }
 }
 

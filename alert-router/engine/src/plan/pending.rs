@@ -127,7 +127,10 @@ fn find(
     with_edits: bool,
 ) -> Option<Pending> {
     let &Target { can, silent, .. } = policy.targets.get(target)?;
-    group.delivery_states.contains_key(target).then_some(())?;
+    // No route leads from this group to the target.
+    if !group.delivery_states.contains_key(target) {
+        return None;
+    }
     let nothing_sent = DeliveryState::default();
     let delivery = group.delivery_state(target).unwrap_or(&nothing_sent);
     let hold = |pending| {
@@ -163,14 +166,20 @@ fn hold(pending: Pending, group: &Group, policy: &Policy) -> Pending {
         pending.kind,
         Kind::Firing | Kind::Escalated | Kind::Joined | Kind::Reminder | Kind::ResolvedLate
     );
+    // What makes no sound, such as a digest of info alerts, need not wait.
+    if !is_new {
+        return pending;
+    }
     let ready_at = pending.since.max(pending.ready_at);
     let maintenance = group.maintenance_until.filter(|until| *until > ready_at);
+    // The maintenance may end within the quiet hours.
     let quiet_hours = group.quiet_until(maintenance.unwrap_or(ready_at), policy);
-    match quiet_hours
-        .filter(|_| pending.severity < Severity::Critical)
-        .or(maintenance)
-        .filter(|_| is_new)
-    {
+    let held_until = if pending.severity == Severity::Critical {
+        maintenance
+    } else {
+        quiet_hours.or(maintenance)
+    };
+    match held_until {
         Some(ready_at) => Pending {
             ready_at,
             held: true,
@@ -252,6 +261,10 @@ fn info_digest(since: Timestamp, policy: &Policy) -> Pending {
 /// Info alerts that the target was not sent yet. They are collected from the first of them on,
 /// however old their group is.
 fn new_infos(group: &Group, delivery: &DeliveryState, policy: &Policy) -> Option<Pending> {
+    // The message of the alert that explains them lists them.
+    if group.is_inhibited() {
+        return None;
+    }
     let unsent: BTreeSet<_> = group
         .unsent_alerts(delivery.sent_revision)
         .into_iter()
@@ -262,9 +275,7 @@ fn new_infos(group: &Group, delivery: &DeliveryState, policy: &Policy) -> Option
         .filter(|alert| unsent.contains(&alert.key))
         .map(|alert| alert.changed_at)
         .min();
-    first
-        .filter(|_| !group.is_inhibited())
-        .map(|since| info_digest(since, policy))
+    first.map(|since| info_digest(since, policy))
 }
 
 /// Whether the group has no message of its own. It gets a silent one if a more severe alert joins
@@ -325,12 +336,13 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
             ..about(kind, severity, group, &news)
         });
     }
-    let reminder = Pending::new(
-        Kind::Reminder,
-        severity,
-        group.reminded_at.unwrap_or(group.changed_at),
-    );
-    let reminder = (group.reminder_revision > announced).then_some(reminder);
+    // A reminder stays due until a message with a sound has followed it.
+    let reminder = if group.reminder_revision > announced {
+        let since = group.reminded_at.unwrap_or(group.changed_at);
+        Some(Pending::new(Kind::Reminder, severity, since))
+    } else {
+        None
+    };
     let message = match news.iter().map(|alert| alert.severity).max() {
         worst if group.reopened_revision > announced => {
             Some(about(Kind::Joined, worst.unwrap_or(severity), group, &news))
@@ -385,7 +397,11 @@ fn data_message(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
         .unwrap_or_default();
     let is_muted =
         group.is_inhibited() || group.suppression.is_some() || group.muted_until().is_some();
-    (has_changed && !is_muted).then(|| Pending {
+    // A fault that causes no message causes none about its data either.
+    if !has_changed || is_muted {
+        return None;
+    }
+    Some(Pending {
         ready_at,
         ..Pending::new(Kind::Data, group.severity(), group.changed_at)
     })
@@ -410,12 +426,13 @@ fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
             (Kind::Edit, revision > sent, message.updated_at)
         }
     };
-    let ready_at = last_update.after(EDIT_INTERVAL);
-    let pending = Pending::new(kind, group.severity(), group.changed_at);
-    changed.then_some(Pending {
+    if !changed {
+        return None;
+    }
+    Some(Pending {
         main_message: true,
-        ready_at,
-        ..pending
+        ready_at: last_update.after(EDIT_INTERVAL),
+        ..Pending::new(kind, group.severity(), group.changed_at)
     })
 }
 
@@ -441,11 +458,16 @@ fn end(
             });
         }
         // A critical alert gets a message about its end, besides the edit.
-        return (!delivery.end_sent && group.peak_severity == Severity::Critical)
-            .then(|| resolved_message(group));
+        if delivery.end_sent || group.peak_severity < Severity::Critical {
+            return None;
+        }
+        return Some(resolved_message(group));
     }
-    let all_sent = delivery.end_sent && group.unsent_alerts(delivery.sent_revision).is_empty();
-    (!all_sent).then(|| resolved_message(group))
+    // An alert may have fired and ended since the last message about the end.
+    if delivery.end_sent && group.unsent_alerts(delivery.sent_revision).is_empty() {
+        return None;
+    }
+    Some(resolved_message(group))
 }
 
 /// A message about the end. If an alert was flapping, it is held back until the group has stayed

@@ -44,13 +44,13 @@ impl Matcher {
     pub fn parse(text: &str) -> Result<Self, MatcherError> {
         let shape = || MatcherError::Shape(text.to_owned());
         let at = text.find(['=', '!']).ok_or_else(shape)?;
-        let (name, rest) = (text[..at].trim(), &text[at..]);
+        let (name, rest) = text.split_at(at);
         let operator = ["=~", "!~", "!=", "="]
             .into_iter()
             .find(|op| rest.starts_with(op))
             .ok_or_else(shape)?;
         let value = unquote(rest[operator.len()..].trim()).ok_or_else(shape)?;
-        let name = unquote(name)
+        let name = unquote(name.trim())
             .filter(|name| !name.is_empty())
             .ok_or_else(shape)?;
         let condition = match operator {
@@ -95,13 +95,18 @@ fn anchored(pattern: &str) -> Result<Regex, MatcherError> {
 /// Removes quotes and resolves escapes; `None` if a quote is not closed.
 fn unquote(text: &str) -> Option<String> {
     let Some(inner) = text.strip_prefix('"') else {
-        return (!text.contains('"')).then(|| text.to_owned());
+        if text.contains('"') {
+            return None;
+        }
+        return Some(text.to_owned());
     };
     let mut value = String::new();
     let mut chars = inner.chars();
     loop {
         match chars.next()? {
-            '"' => return chars.next().is_none().then_some(value),
+            '"' if chars.as_str().is_empty() => return Some(value),
+            // Nothing may follow the closing quote.
+            '"' => return None,
             '\\' => match chars.next()? {
                 'n' => value.push('\n'),
                 escaped @ ('"' | '\\') => value.push(escaped),

@@ -24,11 +24,15 @@ impl QuietHours {
     pub(crate) fn end(self, at: Timestamp, zone: &Zone) -> Option<Timestamp> {
         let since_start = |second: u32| (second + DAY - self.from) % DAY;
         let remaining = since_start(self.until).checked_sub(since_start(zone.second_of_day(at)))?;
+        // The second `until` is no longer quiet.
+        if remaining == 0 {
+            return None;
+        }
         // Without milliseconds, so that all alerts of a night are due together.
         let end = Timestamp::from_secs(at.secs()).after(Duration::from_secs(remaining.into()));
         // The clocks may change in the night.
         let clock_change = zone.local_secs(end) - zone.local_secs(at) - i64::from(remaining);
-        (remaining > 0).then_some(end.shifted(-1000 * clock_change))
+        Some(end.shifted(-1000 * clock_change))
     }
 }
 

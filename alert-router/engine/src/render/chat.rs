@@ -67,21 +67,23 @@ pub(super) fn render(content: &Content, notification: &Notification) -> ChatMess
         line,
         paragraphs,
         footer,
-        links: links
-            .iter()
-            .map(|link| Link {
-                label: link.label.clone(),
-                url: link.url.clone(),
-            })
-            .collect(),
+        links: links.iter().map(Link::from).collect(),
         silent,
-        announces: announces.then_some(notification.severity),
+        announces: if announces {
+            Some(notification.severity)
+        } else {
+            None
+        },
         reply_to: if is_rich && !shows_all {
             content.main_message_id.clone()
         } else {
             None
         },
-        attachment: needs_file.then(|| discord::attachment(content)),
+        attachment: if needs_file {
+            Some(discord::attachment(content))
+        } else {
+            None
+        },
     }
 }
 
@@ -136,16 +138,19 @@ fn list(alerts: &AlertList, room: usize, has_file: bool) -> (String, bool) {
     let mut lines: Vec<String> = alerts.lines().take_while(fits).map(str::to_owned).collect();
     let left_out = alerts.len() - lines.len();
     let file = if has_file { ", all in the file" } else { "" };
-    lines.extend((left_out > 0).then(|| format!("… and {left_out} more{file}")));
+    if left_out > 0 {
+        lines.push(format!("… and {left_out} more{file}"));
+    }
     (lines.join("\n"), left_out == 0)
 }
 
 fn plain(text: &str) -> Vec<Span> {
-    Some(escape::chat(text))
-        .filter(|text| !text.is_empty())
-        .map(Span::Plain)
-        .into_iter()
-        .collect()
+    let text = escape::chat(text);
+    // No span may be empty.
+    if text.is_empty() {
+        return Vec::new();
+    }
+    vec![Span::Plain(text)]
 }
 
 /// A sentence of a rule, with its commands in backticks.

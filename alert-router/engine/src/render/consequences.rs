@@ -40,7 +40,8 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
 /// The texts of those that are named, each once. Many alerts of one rule do not crowd out the other
 /// rules.
 fn named(alerts: &[&TrackedAlert]) -> Vec<String> {
-    let (mut rules, mut texts) = (BTreeSet::new(), BTreeSet::new());
+    let mut rules = BTreeSet::new();
+    let mut texts = BTreeSet::new();
     let (first, further): (Vec<&TrackedAlert>, Vec<_>) = alerts.iter().partition(|alert| {
         rules.insert(alert.labels.get("alertname")) || alert.severity == Severity::Critical
     });
@@ -109,9 +110,9 @@ pub(super) fn add_causes(content: &mut Content, state: &State, notification: &No
     });
     let name = |alert: &&TrackedAlert| cut(&describe::short_text(alert), 60);
     let mut names: Vec<String> = alerts.iter().take(MAX_NAMED).map(name).collect();
-    names.extend(
-        (alerts.len() > MAX_NAMED).then(|| format!("and {} more", alerts.len() - MAX_NAMED)),
-    );
+    if alerts.len() > MAX_NAMED {
+        names.push(format!("and {} more", alerts.len() - MAX_NAMED));
+    }
     if !names.is_empty() {
         content
             .omissions

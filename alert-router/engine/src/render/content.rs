@@ -106,7 +106,8 @@ impl Content {
         let main_alert = line::first_alert(group, notification);
         // A main message stands for the whole group, also if its line names only what is new.
         let shows_news = is_about_news && !notification.main_message;
-        let firing_alert = main_alert.filter(|_| group.open);
+        // What has ended needs no advice.
+        let firing_alert = if group.open { main_alert } else { None };
         let delivery = group.delivery_state(&notification.attempt.target);
         let main_message = delivery.and_then(|delivery| delivery.main_message.as_ref());
         let hidden_entries = group.timeline.len().saturating_sub(MAX_TIMELINE);
@@ -179,7 +180,8 @@ fn description(
     if group.stale {
         return Some(STALE.to_owned());
     }
-    if let Some(text) = unknown::description(group).filter(|_| !shows_news) {
+    // New alerts have data, even if the rest of their group has none.
+    if !shows_news && let Some(text) = unknown::description(group) {
         return Some(text.to_owned());
     }
     let alert = firing_alert
@@ -214,7 +216,10 @@ fn timeline(group: &Group) -> impl Iterator<Item = &TimelineEntry> {
 /// What the alerts do not say: whether they are silenced, and which others there are.
 fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
     let mut omissions = Vec::new();
-    if let Some(suppression) = group.suppression.filter(|_| group.open) {
+    // A silence may outlast the episode, and says nothing about its end.
+    if group.open
+        && let Some(suppression) = group.suppression
+    {
         omissions.push(match suppression {
             Suppression::Silenced(until) => {
                 format!(
@@ -265,10 +270,11 @@ fn facts(group: &Group) -> Vec<(String, String)> {
     let shared = alert.labels.iter().filter(|(name, value)| {
         describe::is_informative(&alert.labels, name) && !value.is_empty() && is_shared(name, value)
     });
-    let alertname = alert
-        .labels
-        .get("alertname")
-        .filter(|_| !describe::summary_has_place(alert));
+    let alertname = if describe::summary_has_place(alert) {
+        None
+    } else {
+        alert.labels.get("alertname")
+    };
     let value = std::iter::once(("value", &*alert.value));
     let facts = value
         .chain(alertname.map(|name| ("alert", name)))

@@ -109,13 +109,15 @@ pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Optio
         return None;
     };
     let is_new = notification.kind.is_new_alert() || notification.kind == Kind::Repost;
+    // Only a new message gets a graph, and one that was refused must stay simple.
+    if !is_new || notification.plain {
+        return None;
+    }
     let group = state
         .groups
         .get(&notified.group)
         .filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
-    line::first_alert(group, notification)
-        .filter(|_| is_new && !notification.plain)
-        .map(GraphSubject::of)
+    line::first_alert(group, notification).map(GraphSubject::of)
 }
 
 /// Describes a group.
@@ -148,9 +150,17 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
             group.peak_severity
         },
         since: group.started_at(),
-        ended_at: (!group.open).then(|| group.ended_at().unwrap_or(group.changed_at)),
-        has_recovered: !group.open && !group.stale && group.has_recovered(),
-        unknown: unknown::description(group).filter(|_| group.open),
+        ended_at: if group.open {
+            None
+        } else {
+            Some(group.ended_at().unwrap_or(group.changed_at))
+        },
+        has_recovered: group.has_recovered(),
+        unknown: if group.open {
+            unknown::description(group)
+        } else {
+            None
+        },
         is_own: group.source == OWN_SOURCE,
         suppression: group.suppression,
         muted_until: group
@@ -191,10 +201,7 @@ fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
         action: describe::action(alert),
         runbook_url: links::runbook_url(alert, policy),
         links: links::to_other_programs(alert)
-            .map(|link| Link {
-                label: link.label,
-                url: link.url,
-            })
+            .map(|link| Link::from(&link))
             .collect(),
     }
 }

@@ -162,10 +162,11 @@ pub(super) fn content(
         resolved: severity.is_none(),
         severity: severity.unwrap_or(notification.severity),
         alerts: content::all_alerts(&groups),
-        action: parts
-            .first()
-            .filter(|_| notification.announces())
-            .and_then(|first| first.action(&groups)),
+        // Only a message about firing alerts asks a person to act.
+        action: match parts.first() {
+            Some(first) if notification.announces() => first.action(&groups),
+            _ => None,
+        },
         attach_list: true,
         links: parts
             .first()
@@ -219,12 +220,11 @@ fn already_firing(
     let all_before = kind == Digest::Storm
         && is_first
         && groups.iter().all(|group| group.started_at() < added_at);
-    (all_before || kind == Digest::AlreadyFiring).then(|| {
-        format!(
-            "already firing when {}",
-            cause(state.first_event_at, added_at, &target.0)
-        )
-    })
+    if !all_before && kind != Digest::AlreadyFiring {
+        return None;
+    }
+    let cause = cause(state.first_event_at, added_at, &target.0);
+    Some(format!("already firing when {cause}"))
 }
 
 /// Why the target is new: the router started for the first time, or the target was added to its
@@ -313,10 +313,8 @@ fn opening_time(groups: &[&Group]) -> String {
             .iter()
             .filter_map(|group| group.firing().map(|alert| alert.changed_at).max())
     };
-    let (first, last) = (
-        newest().min().unwrap_or_default(),
-        newest().max().unwrap_or_default(),
-    );
+    let first = newest().min().unwrap_or_default();
+    let last = newest().max().unwrap_or_default();
     duration(last.since(first).max(Duration::from_secs(60)))
 }
 
@@ -325,9 +323,12 @@ fn omissions(groups: &[&Group]) -> Vec<String> {
         .iter()
         .map(|group| group.truncated_alerts + group.dropped_alerts)
         .sum();
-    let sentence = (count > 0)
-        .then(|| format!("{count} more alerts were left out by the sender or found no room"));
-    sentence.into_iter().collect()
+    if count == 0 {
+        return Vec::new();
+    }
+    vec![format!(
+        "{count} more alerts were left out by the sender or found no room"
+    )]
 }
 
 #[cfg(test)]

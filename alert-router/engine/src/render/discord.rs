@@ -65,7 +65,11 @@ pub(super) fn render(
         links: buttons(&content.links),
         mentions,
         silent: is_silent(content, notification),
-        attachment: (content.attach_list || !is_complete).then(|| attachment(content)),
+        attachment: if content.attach_list || !is_complete {
+            Some(attachment(content))
+        } else {
+            None
+        },
     }
 }
 
@@ -115,25 +119,25 @@ fn text(
     let mut lines = vec![escape_and_cut(&content.line, MAX_LINE, escape::discord)];
     if !has_embed {
         lines.extend(alert_lines(&content.new_alerts, MAX_TEXT_LIST / 2).0);
-        let action = content
-            .action
-            .as_ref()
-            .filter(|_| notification.kind != Kind::Resolved);
-        lines.extend(action.map(|action| format!("**Do:** {}", sentence(action))));
-        lines.extend(
-            content
-                .main_message_link
-                .iter()
-                .filter(|_| notification.edits.is_none())
-                .cloned(),
-        );
+        // An end needs no action.
+        if notification.kind != Kind::Resolved
+            && let Some(action) = &content.action
+        {
+            lines.push(format!("**Do:** {}", sentence(action)));
+        }
+        // The main message needs no link to itself.
+        if notification.edits.is_none() {
+            lines.extend(content.main_message_link.clone());
+        }
     }
     lines.extend(content.note.iter().map(|note| escape::discord(note)));
     let roles = mentions.roles.iter().map(|id| format!("<@&{id}>"));
     let mentioned: Vec<String> = roles
         .chain(mentions.users.iter().map(|id| format!("<@{id}>")))
         .collect();
-    lines.extend((!mentioned.is_empty()).then(|| mentioned.join(" ")));
+    if !mentioned.is_empty() {
+        lines.push(mentioned.join(" "));
+    }
     if notification.plain {
         let used = |lines: &[String]| lines.iter().map(|line| units(line) + 1).sum::<usize>();
         let room = MAX_TEXT_LIST.saturating_sub(used(&lines));
@@ -173,7 +177,8 @@ pub(super) fn embed(content: &Content, description: String) -> Embed {
     }
 }
 
-const fn color(content: &Content) -> u32 {
+/// The colour as 0xRRGGBB. Mails use it, too.
+pub(super) const fn color(content: &Content) -> u32 {
     match (content.resolved, content.severity) {
         _ if content.is_grey => 0x75_7575,
         (true, _) => 0x2e_7d32,
@@ -242,7 +247,7 @@ fn timeline(content: &Content) -> String {
     if content.timeline.is_empty() {
         return String::new();
     }
-    let older = (content.older_entries > 0).then(|| format!("{} older", content.older_entries));
+
     let entry = |at: Timestamp, text| {
         format!(
             "<t:{}:t> {}",
@@ -250,11 +255,16 @@ fn timeline(content: &Content) -> String {
             escape_and_cut(text, 70, escape::discord)
         )
     };
-    let entries = content
-        .timeline
-        .iter()
-        .map(|shown| entry(shown.at, &shown.text));
-    let mut entries: Vec<String> = older.into_iter().chain(entries).collect();
+    let mut entries = Vec::new();
+    if content.older_entries > 0 {
+        entries.push(format!("{} older", content.older_entries));
+    }
+    entries.extend(
+        content
+            .timeline
+            .iter()
+            .map(|shown| entry(shown.at, &shown.text)),
+    );
     while entries.iter().map(|entry| units(entry) + 3).sum::<usize>() > MAX_TIMELINE {
         entries.remove(0);
     }
@@ -293,12 +303,7 @@ fn fields(content: &Content) -> Vec<Field> {
 /// the others.
 fn buttons(links: &[links::Link]) -> Vec<Link> {
     let accepted = links.iter().filter(|link| link.host_has_dot).take(5);
-    accepted
-        .map(|link| Link {
-            label: link.label.clone(),
-            url: link.url.clone(),
-        })
-        .collect()
+    accepted.map(Link::from).collect()
 }
 
 /// The list of all alerts as a file. Mails use it, too.

@@ -76,11 +76,15 @@ fn push(safe: &mut String, chars: &[char], at: usize, char: char) {
 
 /// Whether `everyone` or `here` follows.
 fn mentions_all(rest: &[char]) -> bool {
-    ["everyone", "here"].iter().any(|word| {
-        word.chars().enumerate().all(|(at, wanted)| {
-            rest.get(at)
-                .is_some_and(|char| char.to_ascii_lowercase() == wanted)
-        })
+    starts_with(rest, "everyone") || starts_with(rest, "here")
+}
+
+/// Whether the characters begin with a word that is in lower case, whatever their own case.
+fn starts_with(chars: &[char], word: &str) -> bool {
+    word.chars().enumerate().all(|(at, wanted)| {
+        chars
+            .get(at)
+            .is_some_and(|char| char.to_ascii_lowercase() == wanted)
     })
 }
 
@@ -98,13 +102,6 @@ fn is_emoji(rest: &[char]) -> bool {
 /// Whether this is the dot of an address such as `discord.gg/…`, which becomes an invitation even
 /// without a scheme.
 fn is_invitation(before: &[char], after: &[char]) -> bool {
-    let starts = |word: &str| {
-        word.chars().enumerate().all(|(at, wanted)| {
-            after
-                .get(at)
-                .is_some_and(|char| char.to_ascii_lowercase() == wanted)
-        })
-    };
     let host: String = before
         .iter()
         .rev()
@@ -115,7 +112,7 @@ fn is_invitation(before: &[char], after: &[char]) -> bool {
     (host == "discord" || host.ends_with("cordapp"))
         && ["gg/", "com/", "gift/", "new/", "me/"]
             .iter()
-            .any(|end| starts(end))
+            .any(|end| starts_with(after, end))
 }
 
 /// The same for sentences with commands in backticks, which stay code spans, so that they can be
@@ -139,10 +136,10 @@ pub(super) fn discord_with_code(text: &str) -> String {
 fn middle(text: &str) -> String {
     let escaped = discord(text);
     let special = text.starts_with(['#', '-', '>', '+']);
+    if special && let Some(unescaped) = escaped.strip_prefix('\\') {
+        return unescaped.to_owned();
+    }
     escaped
-        .strip_prefix('\\')
-        .filter(|_| special)
-        .map_or(escaped.clone(), str::to_owned)
 }
 
 /// The text of a code span. Discord formats nothing in it, but could mention somebody.

@@ -53,7 +53,8 @@ pub(super) fn only_new(
         format!("{} info alerts", new.len())
     };
     let firing: Vec<_> = first.into_iter().filter(|alert| alert.firing).collect();
-    let (is_all, text) = (firing.len() == new.len(), describe::alerts_text(firing));
+    let is_all = firing.len() == new.len();
+    let text = describe::alerts_text(firing);
     let delay = line::delay(policy, notification);
     // A line that names all alerts needs no count before it.
     let text = if is_all {
@@ -114,8 +115,11 @@ fn shared(
     text: impl Fn(&TrackedAlert) -> Option<String>,
 ) -> Option<String> {
     let first = text(alerts.first()?)?;
-    alerts
+    if alerts
         .iter()
-        .all(|alert| text(alert).as_ref() == Some(&first))
-        .then_some(first)
+        .any(|alert| text(alert).as_ref() != Some(&first))
+    {
+        return None;
+    }
+    Some(first)
 }

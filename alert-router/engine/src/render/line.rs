@@ -298,9 +298,7 @@ fn flapping(repeats: Repeats, now: Timestamp) -> String {
 /// `odin: no news for 6 days about "pool tank DEGRADED". Alertmanager may have lost it`.
 fn stale(group: &Group, now: Timestamp) -> String {
     let subject = describe::subject(group);
-    let (place, what) = subject
-        .split_once(": ")
-        .map_or(("", subject.as_str()), |(place, what)| (place, what));
+    let (place, what) = subject.split_once(": ").unwrap_or(("", &subject));
     let place = if place.is_empty() {
         String::new()
     } else {
@@ -368,16 +366,14 @@ fn rule_text(group: &Group) -> Option<String> {
         .map(describe::resolved_text)
         .collect::<Option<_>>()?;
     texts.dedup();
-    texts.pop().filter(|_| texts.is_empty())
+    if texts.len() == 1 { texts.pop() } else { None }
 }
 
 /// `told late: odin: pool tank DEGRADED, from 02:09 to 02:24 (Discord 503)`.
 fn resolved_before_sent(group: &Group, policy: &Policy, notification: &Notification) -> String {
     let time = |at: Timestamp| day_and_time(at, notification.at, &policy.zone);
-    let (from, to) = (
-        time(group.started_at()),
-        time(group.ended_at().unwrap_or(notification.at)),
-    );
+    let from = time(group.started_at());
+    let to = time(group.ended_at().unwrap_or(notification.at));
     let times = format!(", from {from} to {to}{}", delay_reason(notification));
     let room = MAX_LINE.saturating_sub(units("✅ told late: ") + units(&times));
     format!("told late: {}{times}", cut(&describe::subject(group), room))
@@ -385,10 +381,8 @@ fn resolved_before_sent(group: &Group, policy: &Policy, notification: &Notificat
 
 /// `137 alerts in 2 min, 12 critical. First: odin: unreachable. Full list attached`.
 pub(super) fn first_of_many(delay: &str, count: &str, first: &str, attached: bool) -> String {
-    let (before, after) = (
-        format!("{delay}{count}. First: "),
-        if attached { ". Full list attached" } else { "" },
-    );
+    let before = format!("{delay}{count}. First: ");
+    let after = if attached { ". Full list attached" } else { "" };
     let room = describe::MAX_TEXT.saturating_sub(units(&before) + units(after));
     format!("{before}{}{after}", cut(first, room.max(20)))
 }

@@ -7,6 +7,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use url::Url;
 
 use super::cluster_name::is_inside_cluster;
+use super::message;
 use crate::describe::Identity;
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
@@ -37,6 +38,15 @@ pub(super) struct Link {
     pub(super) host_has_dot: bool,
 }
 
+impl From<&Link> for message::Link {
+    fn from(link: &Link) -> Self {
+        Self {
+            label: link.label.clone(),
+            url: link.url.clone(),
+        }
+    }
+}
+
 /// The links of a group, from the annotations of its main alert.
 pub(super) fn for_alert(
     id: &GroupId,
@@ -58,18 +68,22 @@ pub(super) fn for_alert(
         "" => silence_url(group, alert),
         given => given.to_owned(),
     };
-    let page = policy.action_links.as_ref().filter(|_| !group.is_notice());
-    let page = page.and_then(|links| {
-        link(
+    let page = match &policy.action_links {
+        // The notice of a maintenance is no alert, and has no page.
+        Some(links) if !group.is_notice() => link(
             ActionLinks::PAGE_LABEL,
             &links.page(id, group.episode, at.after(VALID)),
-        )
-    });
+        ),
+        _ => None,
+    };
     // The page has the runbooks of this project with the values of the alert in their commands.
-    let on_page = page.as_ref().filter(|_| own_runbook(alert).is_some());
-    let runbook = on_page
-        .and_then(|page| link("Runbook", &format!("{}#runbook", page.url)))
-        .or(runbook(alert, policy));
+    let on_page = match &page {
+        Some(page) if own_runbook(alert).is_some() => {
+            link("Runbook", &format!("{}#runbook", page.url))
+        }
+        _ => None,
+    };
+    let runbook = on_page.or(runbook(alert, policy));
     let others = to_other_programs(alert).chain(sent_link("Silence", &silence, alert));
     page.into_iter()
         .chain(runbook)
@@ -95,12 +109,9 @@ const VALID: Duration = Duration::from_secs(14 * 24 * 3600);
 
 /// The links with which a person acts on a group that fires.
 fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
-    let Some(links) = policy
-        .action_links
-        .as_ref()
-        .filter(|_| group.open && !group.is_notice())
-    else {
-        return Vec::new();
+    let links = match &policy.action_links {
+        Some(links) if group.open && !group.is_notice() => links,
+        _ => return Vec::new(),
     };
     let possible = Action::WITH_CLOSE
         .into_iter()
@@ -132,13 +143,15 @@ pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<Strin
         .map(|link| link.url);
     };
     let name = file.trim_end_matches(".md");
-    name.bytes()
-        .all(|byte| byte.is_ascii_alphanumeric())
-        .then(|| match &policy.runbooks_url {
-            Some(pattern) if pattern.contains("{}") => pattern.replace("{}", name),
-            Some(folder) => format!("{folder}/{name}"),
-            None => format!("{RUNBOOKS}{name}"),
-        })
+    // The name becomes part of a URL, and an annotation may contain anything.
+    if !name.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        return None;
+    }
+    Some(match &policy.runbooks_url {
+        Some(pattern) if pattern.contains("{}") => pattern.replace("{}", name),
+        Some(folder) => format!("{folder}/{name}"),
+        None => format!("{RUNBOOKS}{name}"),
+    })
 }
 
 /// The file of the runbook, if it is one of this project.
@@ -156,7 +169,10 @@ fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {
 fn sent_link(label: &'static str, url: &str, alert: &TrackedAlert) -> Option<Link> {
     let link = link(label, url)?;
     let parsed = Url::parse(&link.url).ok()?;
-    (!is_inside_cluster(parsed.host_str()?, parsed.port().is_some(), &alert.labels)).then_some(link)
+    if is_inside_cluster(parsed.host_str()?, parsed.port().is_some(), &alert.labels) {
+        return None;
+    }
+    Some(link)
 }
 
 /// A link; `None` if the URL is missing, too long or not safe.
@@ -171,14 +187,19 @@ fn link(label: &'static str, url: &str) -> Option<Link> {
         .1
         .strip_prefix("//")
         .is_some_and(|rest| !rest.starts_with('/'));
-    let parsed = (safe && has_host && url.len() <= MAX_URL).then(|| Url::parse(url).ok())??;
+    if !safe || !has_host || url.len() > MAX_URL {
+        return None;
+    }
+    let parsed = Url::parse(url).ok()?;
     let host_has_dot = parsed.host_str()?.trim_matches('.').contains('.');
-    (matches!(parsed.scheme(), "http" | "https") && !parsed.authority().contains('@')).then(|| {
-        Link {
-            label: label.to_owned(),
-            url: url.to_owned(),
-            host_has_dot,
-        }
+    // Another scheme may start a program, and a user name may pass for the host.
+    if !matches!(parsed.scheme(), "http" | "https") || parsed.authority().contains('@') {
+        return None;
+    }
+    Some(Link {
+        label: label.to_owned(),
+        url: url.to_owned(),
+        host_has_dot,
     })
 }
 

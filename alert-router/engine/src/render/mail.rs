@@ -30,8 +30,11 @@ pub(super) fn render(content: &Content, notification: &Notification) -> MailMess
         message_id_seed: notification.seed.clone(),
         references_seed: thread_root.cloned().collect(),
         importance: importance(notification, content),
-        attachment: (content.attach_list || unlisted(content).is_some())
-            .then(|| discord::attachment(content)),
+        attachment: if content.attach_list || unlisted(content).is_some() {
+            Some(discord::attachment(content))
+        } else {
+            None
+        },
     }
 }
 
@@ -47,14 +50,10 @@ pub(super) fn importance(notification: &Notification, content: &Content) -> Impo
 
 /// Renders a mail that belongs to no notification.
 pub(super) fn report(content: &Content, message_id_seed: String) -> MailMessage {
-    let (subject, html) = (
-        cut(&content.subject, MAX_SUBJECT),
-        Html { content }.to_string(),
-    );
     MailMessage {
-        subject,
+        subject: cut(&content.subject, MAX_SUBJECT),
         text: text(content),
-        html,
+        html: Html { content }.to_string(),
         message_id_seed,
         importance: Importance::Low,
         ..Default::default()
@@ -110,13 +109,19 @@ fn listed(content: &Content) -> impl Iterator<Item = &str> {
 /// How many more alerts there are, if any.
 fn unlisted(content: &Content) -> Option<String> {
     let unlisted = content.alerts.len().saturating_sub(MAX_ALERTS);
-    (unlisted > 0).then(|| format!("… and {unlisted} more, all in the file"))
+    if unlisted == 0 {
+        return None;
+    }
+    Some(format!("… and {unlisted} more, all in the file"))
 }
 
 /// Joins lines; `None` if there are none.
 fn paragraph(lines: impl Iterator<Item = String>) -> Option<String> {
     let lines: Vec<String> = lines.collect();
-    (!lines.is_empty()).then(|| lines.join("\n"))
+    if lines.is_empty() {
+        return None;
+    }
+    Some(lines.join("\n"))
 }
 
 /// When the alert began to fire, how long it fired, and its labels.
@@ -152,13 +157,16 @@ pub(super) fn timeline(content: &Content) -> Vec<(String, String)> {
     if content.timeline.is_empty() {
         return Vec::new();
     }
-    let older = (content.older_entries > 0)
-        .then(|| ("…".to_owned(), format!("{} older", content.older_entries)));
+    let mut rows = Vec::new();
+    if content.older_entries > 0 {
+        rows.push(("…".to_owned(), format!("{} older", content.older_entries)));
+    }
     let entries = content
         .timeline
         .iter()
         .map(|entry| (time_of_day(entry.at, &content.zone), entry.text.clone()));
-    older.into_iter().chain(entries).collect()
+    rows.extend(entries);
+    rows
 }
 
 /// The HTML part: one column without images or scripts, readable at a width of 320 px and in dark
@@ -169,14 +177,8 @@ struct Html<'a> {
     content: &'a Content,
 }
 
-const fn color(content: &Content) -> &'static str {
-    match (content.resolved, content.severity) {
-        _ if content.is_grey => "#757575",
-        (true, _) => "#2e7d32",
-        (_, Severity::Critical) => "#d32f2f",
-        (_, Severity::Warning) => "#f57c00",
-        (_, Severity::Info) => "#1976d2",
-    }
+fn color(content: &Content) -> String {
+    format!("#{:06x}", discord::color(content))
 }
 
 /// The parts of a text: every second one was in backticks. If a backtick has no partner, the text

@@ -28,7 +28,7 @@ use std::cmp::Reverse;
 use crate::describe;
 use crate::describe::causes::Causes;
 use crate::event::Suppression;
-use crate::names::{AlertRef, GroupId};
+use crate::names::GroupId;
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
 use crate::reaction;
@@ -119,15 +119,16 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
     if state.takes_reactions(notification) && !content.resolved {
         content.hint = Some(reaction::HINT);
     }
-    let note = match policy.is_pair() {
-        true => "possibly repeated: the other router may have sent it too".to_owned(),
-        false => "possibly repeated: an earlier try may have arrived".to_owned(),
-    };
-    Content {
-        zone: policy.zone.clone(),
-        note: notification.possibly_repeated.then_some(note),
-        ..content
+    if notification.possibly_repeated {
+        let note = if policy.is_pair() {
+            "possibly repeated: the other router may have sent it too"
+        } else {
+            "possibly repeated: an earlier try may have arrived"
+        };
+        content.note = Some(note.to_owned());
     }
+    content.zone = policy.zone.clone();
+    content
 }
 
 /// A group that fires.
@@ -213,16 +214,13 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
 /// The group whose message lists all of another one. It has no cause itself.
 fn cause<'a>(state: &'a State, causes: &Causes<'a>, id: &'a GroupId) -> Option<&'a GroupId> {
     let inhibitor = |id: &GroupId, group: &Group| {
-        let key = group
-            .firing()
-            .next()
-            .filter(|_| group.is_inhibited())?
-            .key
-            .clone();
-        state.inhibitions.listed_in(&AlertRef {
-            group: id.clone(),
-            key,
-        })
+        // A group with an alert that nothing explains has a message of its own.
+        if !group.is_inhibited() {
+            return None;
+        }
+        state
+            .inhibitions
+            .listed_in(&group.firing().next()?.reference(id))
     };
     let direct = |id: &GroupId| {
         let group = state.groups.get(id)?;

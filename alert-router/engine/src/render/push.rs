@@ -3,7 +3,7 @@
 
 use super::content::Content;
 use super::message::{Attachment, Importance, Link, PushMessage};
-use super::{discord, links, mail};
+use super::{discord, mail};
 use crate::notification::{Kind, Notification};
 
 /// The longest text, in bytes. An ntfy server takes 4,096 by default.
@@ -14,21 +14,22 @@ const MAX_TEXT: usize = 3500;
 pub(super) fn render(content: &Content, notification: &Notification) -> PushMessage {
     let mut parts = sentences(content);
     let (mut lines, left_out) = alerts(content, &parts);
-    lines.extend((left_out > 0).then(|| format!("… and {left_out} more")));
-    parts.extend((!lines.is_empty()).then(|| lines.join("\n")));
+    if left_out > 0 {
+        lines.push(format!("… and {left_out} more"));
+    }
+    if !lines.is_empty() {
+        parts.push(lines.join("\n"));
+    }
     if parts.is_empty() {
         parts.push(content.footer.clone());
     }
     let mut text = parts.join("\n\n");
     text.truncate(text.floor_char_boundary(MAX_TEXT));
-    let link = |link: &links::Link| Link {
-        label: link.label.clone(),
-        url: link.url.clone(),
-    };
+
     PushMessage {
         title: content.line.clone(),
         text,
-        links: content.links.iter().map(link).collect(),
+        links: content.links.iter().map(Link::from).collect(),
         importance: if discord::is_silent(content, notification) {
             Importance::Low
         } else {
@@ -41,8 +42,11 @@ pub(super) fn render(content: &Content, notification: &Notification) -> PushMess
 pub(super) fn attachment(content: &Content, notification: &Notification) -> Option<Attachment> {
     let has_consequences_in_file =
         content.attach_list && !matches!(notification.kind, Kind::Digest(_));
-    (has_consequences_in_file || alerts(content, &sentences(content)).1 > 0)
-        .then(|| discord::attachment(content))
+    let (_, left_out) = alerts(content, &sentences(content));
+    if !has_consequences_in_file && left_out == 0 {
+        return None;
+    }
+    Some(discord::attachment(content))
 }
 
 /// The paragraphs before the alerts.

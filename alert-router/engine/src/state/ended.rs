@@ -50,9 +50,12 @@ impl EndedAlerts {
             .certainty
             .as_ref()
             .is_some_and(|certainty| certainty.by_person);
-        let proven_at = alert
-            .ended_at
-            .filter(|_| !by_person && alert.ending() != Ending::NoLongerReported);
+        // Neither a person nor missing reports show what the data says.
+        let proven_at = if by_person || alert.ending() == Ending::NoLongerReported {
+            None
+        } else {
+            alert.ended_at
+        };
         let ended = Ended {
             starts_at: alert.senders_start(),
             evaluated: alert.newest_evidence(),

@@ -126,10 +126,8 @@ pub(crate) fn is_checkpoint(bytes: &[u8]) -> bool {
 /// Reads a checkpoint.
 pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     let mut lines = serde_json::Deserializer::from_slice(bytes);
-    let (head, old) = (
-        Head::deserialize(&mut lines)?,
-        Checkpoint::deserialize(&mut lines)?.state,
-    );
+    let head = Head::deserialize(&mut lines)?;
+    let old = Checkpoint::deserialize(&mut lines)?.state;
     lines.end()?;
     let mut state = State {
         first_event_at: old.born,
@@ -229,7 +227,8 @@ impl TryFrom<Value> for OldGroup {
             .iter_mut()
             .filter(|alert| !group.open && alert.ended_at.is_none())
         {
-            (alert.firing, group.stale) = (true, true);
+            alert.firing = true;
+            group.stale = true;
         }
         let keys: Vec<_> = group.alerts.iter().map(|alert| alert.key.clone()).collect();
         group.record_firings(&keys, group.opened_at, keys.len());

@@ -60,12 +60,7 @@ impl Heartbeat {
     /// A Watchdog alert that arrived at `at`.
     pub(crate) fn new(watchdog: &Alert, report: Option<&Report<'_>>, at: Timestamp) -> Self {
         Self {
-            labels: PackedLabels::new(
-                watchdog
-                    .labels
-                    .iter()
-                    .map(|(name, value)| (name.as_str(), value.as_str())),
-            ),
+            labels: PackedLabels::from(&watchdog.labels),
             started: report.map_or(watchdog.starts_at, |report| report.started),
             evaluated: report.map(|report| report.evaluated),
             arrived_at: at,
@@ -237,15 +232,15 @@ impl SenderState {
             let has_restarted = new.started > known.started;
             // Of two Prometheus, either may have sent it last, so a start may be noticed hours
             // later.
-            let ran_ms = new
-                .evaluated
-                .filter(|_| policy.is_pair() && !was_away)
-                .map_or(0, |now| now.0 - new.started.0);
-            new.back_at = if was_away || has_restarted {
-                known
-                    .back_at
-                    .filter(|_| ran_ms > 0)
-                    .max(Some(at.shifted(-ran_ms)))
+            let ran_ms = match new.evaluated {
+                Some(now) if policy.is_pair() && !was_away => now.0 - new.started.0,
+                _ => 0,
+            };
+            let is_back = was_away || has_restarted;
+            new.back_at = if is_back && ran_ms > 0 {
+                known.back_at.max(Some(at.shifted(-ran_ms)))
+            } else if is_back {
+                Some(at.shifted(-ran_ms))
             } else if self.has_frequent_watchdog() && at.since(known.arrived_at) >= FREQUENT.end {
                 known.back_at_after_gap(at)
             } else {
@@ -261,6 +256,6 @@ impl SenderState {
         self.heartbeats.push(new.clone());
         self.heartbeats
             .drain(..self.heartbeats.len().saturating_sub(MAX_HEARTBEATS));
-        (!new.has_ended).then_some(new)
+        if new.has_ended { None } else { Some(new) }
     }
 }

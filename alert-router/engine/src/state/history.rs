@@ -97,8 +97,10 @@ impl HistoryByAlert {
         if ended_at.is_some_and(|ended_at| at.since(ended_at) < LATE_COPY) && self.has_fired(key) {
             return Some(at.after(CORRECTION));
         }
-        self.is_flapping(&key.fingerprint, at)
-            .then(|| at.after(STABLE_FOR))
+        if self.is_flapping(&key.fingerprint, at) {
+            return Some(at.after(STABLE_FOR));
+        }
+        None
     }
 }
 
@@ -163,11 +165,10 @@ impl Group {
     /// When the end of the episode may be announced: at once, or if an alert was flapping, once it
     /// has stayed resolved.
     pub(crate) fn end_held_until(&self) -> Timestamp {
-        self.closed_at
-            .filter(|_| self.flapping)
-            .map_or(Timestamp::default(), |closed_at| {
-                closed_at.after(STABLE_FOR)
-            })
+        match self.closed_at {
+            Some(closed_at) if self.flapping => closed_at.after(STABLE_FOR),
+            _ => Timestamp::default(),
+        }
     }
 
     /// The earliest start of this episode's firings in the history. Some of them are no longer

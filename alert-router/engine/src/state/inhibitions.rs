@@ -73,7 +73,8 @@ struct Bucket {
 impl Bucket {
     /// Whether the rule lets one alert inhibit the other, by the times at which they began.
     fn allows(self, source: &AlertRef, target: &AlertRef, was_inhibited: bool) -> bool {
-        let (cause, effect) = (source.key.starts_at, target.key.starts_at);
+        let cause = source.key.starts_at;
+        let effect = target.key.starts_at;
         // If one node after the other is sick, a StatefulSet lacks a pod for all that time.
         let is_late = cause.since(effect) > BEFORE_CAUSE && !was_inhibited;
         !self.compares_starts || (!is_late && effect.since(cause) <= AFTER_CAUSE)
@@ -102,7 +103,7 @@ impl Inhibitions {
         }
         for (id, group) in groups.iter() {
             for alert in group.firing() {
-                let target = alert_ref(id, alert);
+                let target = alert.reference(id);
                 if let Inhibition::By { source, .. } = &alert.inhibition
                     && inhibitions.may_inhibit(source, &target)
                 {
@@ -132,7 +133,7 @@ impl Inhibitions {
         for alert in group.firing() {
             let has_other_nodes = || {
                 alert.annotations.get("nodes").is_some()
-                    && !self.alerts.contains_key(&alert_ref(id, alert))
+                    && !self.alerts.contains_key(&alert.reference(id))
             };
             if alert.fired_revision <= revision && !has_other_nodes() {
                 continue;
@@ -141,9 +142,11 @@ impl Inhibitions {
             let mut concerned = self.rules_by_name.find(name, rules);
             concerned.retain(|(_, rule)| !is_own || rule.names_source(name));
             let mut entry = Entry::new(alert, &concerned);
-            entry.target_in.retain(|_| !is_own);
+            if is_own {
+                entry.target_in.clear();
+            }
             if !entry.source_in.is_empty() || !entry.target_in.is_empty() {
-                let alert = alert_ref(id, alert);
+                let alert = alert.reference(id);
                 // A webhook may contain its end and its beginning.
                 self.remove(&alert);
                 self.insert(&alert, entry);
@@ -175,10 +178,15 @@ impl Inhibitions {
         if known.is_empty() {
             return Vec::new();
         }
-        let firing = group.firing().filter(|_| group.open);
-        let firing: BTreeSet<_> = firing
-            .map(|alert| (&alert.key, alert.annotations.get("nodes")))
-            .collect();
+        let mut firing = BTreeSet::new();
+        // The alerts of a stale group count as firing, but explain nothing any more.
+        if group.open {
+            firing.extend(
+                group
+                    .firing()
+                    .map(|alert| (&alert.key, alert.annotations.get("nodes"))),
+            );
+        }
         let ended = known
             .into_iter()
             .filter(|(alert, entry)| !firing.contains(&(&alert.key, entry.nodes.as_deref())));
@@ -284,7 +292,10 @@ impl Inhibitions {
     /// Whether an alert was due before another one and can inhibit it. Of two that explain each
     /// other, the first keeps its message.
     pub(crate) fn comes_before(&self, alert: &AlertRef, other: &AlertRef) -> bool {
-        let (Some(first), Some(second)) = (self.alerts.get(alert), self.alerts.get(other)) else {
+        let Some(first) = self.alerts.get(alert) else {
+            return false;
+        };
+        let Some(second) = self.alerts.get(other) else {
             return false;
         };
         first.due < second.due
@@ -416,7 +427,7 @@ impl Inhibitions {
     pub(crate) fn update_doubts(&mut self, id: &GroupId, group: &Group) -> Vec<AlertRef> {
         let mut affected = Vec::new();
         for firing in group.firing().filter(|alert| alert.certainty.is_some()) {
-            let alert = alert_ref(id, firing);
+            let alert = firing.reference(id);
             let Some(entry) = self.alerts.get_mut(&alert) else {
                 continue;
             };
@@ -500,7 +511,6 @@ impl Inhibitions {
 
 impl Entry {
     fn new(alert: &TrackedAlert, rules: &[(usize, &InhibitRule)]) -> Self {
-        let (in_doubt, unknown) = (alert.doubt().is_some(), alert.is_unknown());
         let mut entry = Self {
             severity: alert.severity,
             absent: alert.absent,
@@ -508,8 +518,8 @@ impl Entry {
                 alert.inhibition,
                 Inhibition::By { .. } | Inhibition::Over(_)
             ),
-            in_doubt,
-            unknown,
+            in_doubt: alert.doubt().is_some(),
+            unknown: alert.is_unknown(),
             ..Self::default()
         };
         if rules.is_empty() {
@@ -517,12 +527,13 @@ impl Entry {
         }
         entry.due = alert.key.starts_at.after(nodes::head_start(alert));
         entry.nodes = alert.annotations.get("nodes").map(Box::from);
-        let (mut labels, nodes) = (alert.labels.to_labels(), nodes::short_names(alert));
-        for node in nodes
-            .iter()
-            .map(String::as_str)
-            .chain(nodes.is_empty().then_some(""))
-        {
+        let mut labels = alert.labels.to_labels();
+        let mut nodes = nodes::short_names(alert);
+        // The rules that do not compare nodes apply to an alert without a node too.
+        if nodes.is_empty() {
+            nodes.push(String::new());
+        }
+        for node in &nodes {
             InhibitRule::name_node(&mut labels, node);
             entry.add_buckets(&labels, rules, nodes.len() > 1);
         }
@@ -554,14 +565,6 @@ impl Entry {
                 self.target_in.push(bucket);
             }
         }
-    }
-}
-
-/// The reference to an alert of a group.
-fn alert_ref(id: &GroupId, alert: &TrackedAlert) -> AlertRef {
-    AlertRef {
-        group: id.clone(),
-        key: alert.key.clone(),
     }
 }
 

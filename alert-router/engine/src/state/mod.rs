@@ -220,11 +220,12 @@ impl SenderState {
             .silent_after
             .get(name)
             .map(|timeout| (self.last_webhook_at, *timeout));
-        let last = self
-            .watchdogs
-            .last()
-            .copied()
-            .or(policy.awaits_watchdog(name).then_some(started_at));
+        let last = match self.watchdogs.last() {
+            Some(last) => Some(*last),
+            // The first one is due from the start, if the policy says that it must come.
+            None if policy.awaits_watchdog(name) => Some(started_at),
+            None => None,
+        };
         let watchdog = last.map(|last| (last, self.watchdog_timeout(policy)));
         let timeouts = webhook.into_iter().chain(watchdog);
         timeouts.map(move |(since, timeout)| SilenceTimeout {
@@ -258,6 +259,13 @@ impl State {
         in_flight
             .map(|notification| notification.attempt.clone())
             .collect()
+    }
+
+    /// The group with this id, or the one for which the id is an alias.
+    pub(crate) fn group_or_alias(&self, id: &GroupId) -> Option<(&GroupId, &Group)> {
+        self.groups
+            .get_key_value(id)
+            .or_else(|| self.groups.get_key_value(self.aliases.get(id)?))
     }
 
     /// The open groups that say that a partner does not answer.

@@ -42,13 +42,12 @@ pub(crate) struct Outage {
 
 impl Outage {
     pub(crate) fn new(sender: &str, cause: ChainBreak, at: Timestamp) -> Self {
-        let (sender, seen_for) = (sender.to_owned(), UNNOTICED);
         Self {
-            sender,
+            sender: sender.to_owned(),
             cause,
             since: at,
             found_at: at,
-            seen_for,
+            seen_for: UNNOTICED,
             lacked_alertmanager: false,
             is_certain: false,
         }
@@ -57,7 +56,8 @@ impl Outage {
     /// Adds a finding.
     pub(crate) fn record(&mut self, cause: ChainBreak, policy: &Policy, at: Timestamp) {
         self.seen_for += at.since(self.found_at).min(MAX_STEP);
-        (self.cause, self.found_at) = (cause, at);
+        self.cause = cause;
+        self.found_at = at;
         self.lacked_alertmanager |= cause == ChainBreak::AlertmanagerDown;
         let usual = if self.lacked_alertmanager {
             WITHOUT_ALERTMANAGER

@@ -8,7 +8,7 @@ use std::num::NonZeroU64;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::certainty::{Certainty, UNKNOWN_AFTER};
-use crate::names::{AlertKey, AlertRef};
+use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::Severity;
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
@@ -115,7 +115,7 @@ impl TrackedAlert {
         let mut tracked = Self {
             key: alert_key(alert),
             severity: Severity::of(&alert.labels),
-            labels: PackedLabels::new(pairs(&alert.labels)),
+            labels: PackedLabels::from(&alert.labels),
             annotations: PackedLabels::default(),
             generator_url: Box::default(),
             dashboard_url: Box::default(),
@@ -124,7 +124,11 @@ impl TrackedAlert {
             firing,
             received_at: at,
             changed_at: at,
-            ended_at: (!firing).then(|| alert.ends_at.unwrap_or(at)),
+            ended_at: if firing {
+                None
+            } else {
+                Some(alert.ends_at.unwrap_or(at))
+            },
             fired_revision: revision,
             continues: None,
             announced_before: false,
@@ -138,6 +142,14 @@ impl TrackedAlert {
         };
         tracked.update(alert);
         tracked
+    }
+
+    /// The reference to it as an alert of this group.
+    pub(crate) fn reference(&self, group: &GroupId) -> AlertRef {
+        AlertRef {
+            group: group.clone(),
+            key: self.key.clone(),
+        }
     }
 
     /// Stores the annotations, links and value of a webhook; returns whether any of them has
@@ -278,7 +290,8 @@ pub(crate) struct PackedLabels {
 impl PackedLabels {
     /// Packs names and values.
     pub(crate) fn new<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Self {
-        let (mut text, mut ends) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut ends = Vec::new();
         for (name, value) in pairs {
             text.push_str(name);
             let name_end = end(&text);
@@ -313,7 +326,8 @@ impl PackedLabels {
     /// The value of a label.
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
         self.iter()
-            .find_map(|(known, value)| (known == name).then_some(value))
+            .find(|(known, _)| *known == name)
+            .map(|(_, value)| value)
     }
 
     fn slice(&self, from: u32, to: u32) -> &str {
@@ -342,12 +356,7 @@ impl Serialize for PackedLabels {
 
 impl<'de> Deserialize<'de> for PackedLabels {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let labels = Labels::deserialize(deserializer)?;
-        Ok(Self::new(
-            labels
-                .iter()
-                .map(|(name, value)| (name.as_str(), value.as_str())),
-        ))
+        Ok(Self::from(&Labels::deserialize(deserializer)?))
     }
 }
 

@@ -39,7 +39,11 @@ impl TrackedAlert {
     }
 
     pub(crate) fn doubt(&self) -> Option<Doubt> {
-        self.certainty.as_ref()?.doubt.filter(|_| self.firing)
+        // An alert keeps its last doubt after its end, for `end_reported_at`.
+        if !self.firing {
+            return None;
+        }
+        self.certainty.as_ref()?.doubt
     }
 
     pub(crate) fn is_lost(&self) -> bool {
@@ -70,7 +74,10 @@ impl TrackedAlert {
 
     /// What Prometheus has said about its scrape target since it was lost.
     pub(crate) fn scraped(&self) -> Option<Scraped> {
-        self.certainty.as_ref()?.scraped.filter(|_| self.is_lost())
+        if !self.is_lost() {
+            return None;
+        }
+        self.certainty.as_ref()?.scraped
     }
 
     pub(crate) fn is_unknown(&self) -> bool {
@@ -95,8 +102,11 @@ impl Group {
     /// Since when there is no data, if that is so for all alerts that decide the severity of the
     /// group.
     pub(crate) fn unknown_since(&self) -> Option<Timestamp> {
-        self.unknown().next().filter(|_| self.open)?;
-        let (severity, all_inhibited) = (self.severity(), self.uninhibited().next().is_none());
+        if !self.open || self.unknown().next().is_none() {
+            return None;
+        }
+        let severity = self.severity();
+        let all_inhibited = self.uninhibited().next().is_none();
         let deciding = self
             .firing()
             .filter(|alert| alert.severity == severity && (all_inhibited || !alert.is_inhibited()));

@@ -61,7 +61,10 @@ impl Group {
     /// The revision that a message shows, if it is the one that this router edits.
     pub(crate) fn revision_of(&self, message: &WatchedMessage) -> Option<u64> {
         let sent = self.delivery_state(&message.target)?;
-        (sent.main_message.as_ref()?.id == message.id).then_some(sent.sent_revision)
+        if sent.main_message.as_ref()?.id != message.id {
+            return None;
+        }
+        Some(sent.sent_revision)
     }
 }
 
@@ -110,7 +113,12 @@ impl State {
             .map(|(_, id, group, message)| OpenMessage {
                 id: message.id.clone(),
                 reactions: message.reactions.clone(),
-                confirmation: message.confirmation.clone().filter(|_| !message.is_main),
+                // The engine edits a main message itself.
+                confirmation: if message.is_main {
+                    None
+                } else {
+                    message.confirmation.clone()
+                },
                 group: id.clone(),
                 shown_first: message.shown.clone(),
                 shown: group

@@ -160,7 +160,9 @@ fn fields(line: &str) -> Option<(&str, Timestamp, Timestamp, &str)> {
             .map(Timestamp::from_secs)
     };
     let mut fields = line.trim().splitn(4, ' ');
-    let (word, first, second) = (fields.next()?, time(fields.next()?)?, time(fields.next()?)?);
+    let word = fields.next()?;
+    let first = time(fields.next()?)?;
+    let second = time(fields.next()?)?;
     Some((
         word,
         first,

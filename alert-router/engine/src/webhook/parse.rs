@@ -40,7 +40,9 @@ pub fn parse(body: &[u8], limits: &Limits) -> Result<Webhook, ParseError> {
 
 /// Deep nesting is refused before the JSON reader recurses into it.
 fn check_depth(body: &[u8], limit: usize) -> Result<(), ParseError> {
-    let (mut depth, mut quoted, mut escaped) = (0_usize, false, false);
+    let mut depth = 0_usize;
+    let mut quoted = false;
+    let mut escaped = false;
     for (at, byte) in body.iter().enumerate() {
         match byte {
             _ if escaped => escaped = false,
@@ -118,9 +120,11 @@ fn read_alert(wire: WireAlert, limits: &Limits) -> Alert {
     Alert {
         status,
         starts_at: rfc3339::read(&wire.starts_at.0).unwrap_or_default(),
-        ends_at: (status == Status::Resolved)
-            .then(|| rfc3339::read(&wire.ends_at.0))
-            .flatten(),
+        ends_at: match status {
+            // The `endsAt` of a firing alert is no end, at most the time at which it would expire.
+            Status::Firing => None,
+            Status::Resolved => rfc3339::read(&wire.ends_at.0),
+        },
         labels,
         annotations: trim::annotations(wire.annotations.0, limits),
         generator_url: trim::text(wire.generator_url.0, limits.value),
