@@ -150,6 +150,14 @@ pub enum Event {
     Clock,
 }
 
+impl From<Learned> for Event {
+    fn from(learned: Learned) -> Self {
+        Self::Learned {
+            learned: Box::new(learned),
+        }
+    }
+}
+
 /// Why Alertmanager sends nothing about an alert.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Suppression {

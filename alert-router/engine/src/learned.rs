@@ -5,7 +5,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
-use crate::event::Event;
 use crate::fault::{Fault, Part};
 use crate::names::{AlertRef, GroupId, TargetName};
 use crate::notification::MainMessage;
@@ -46,14 +45,6 @@ pub struct Learned {
     /// A part of the router has this fault, or none any more.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) fault: Option<(Part, Option<Fault>)>,
-}
-
-impl From<Learned> for Event {
-    fn from(learned: Learned) -> Self {
-        Self::Learned {
-            learned: Box::new(learned),
-        }
-    }
 }
 
 /// A group as it was when it was compared.

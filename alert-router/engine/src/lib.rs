@@ -86,10 +86,10 @@
 //!
 //! # Where to read on
 //!
-//! `webhook` parses the body, `policy` routes the alerts, `state` is the data and `apply` changes
-//! it. `plan` decides what a target is sent next. `describe` describes alerts in plain text,
-//! `render` makes the messages for Discord and mail. `partner` compares the state with that of a
-//! second router.
+//! `webhook` parses the body, `labels` finds what an alert is about, and `policy` routes it.
+//! `state` is the data and `apply` changes it. `plan` decides what a target is sent next.
+//! `describe` describes alerts in plain text, `render` makes the messages for Discord and mail.
+//! `partner` compares the state with that of a second router.
 
 mod apply;
 mod chain;
@@ -100,6 +100,7 @@ mod ending;
 mod engine;
 mod event;
 mod fault;
+mod labels;
 mod learned;
 mod names;
 pub mod notification;
@@ -119,10 +120,10 @@ pub use apply::format_1::Format1Event;
 pub use chain::{ChainBreak, is_our_watchdog};
 pub use commands::Commands;
 pub use decision::{Decision, DecisionKind};
-pub use describe::Identity;
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Event, Outcome, Suppression};
 pub use fault::{Fault, Part};
+pub use labels::identity::Identity;
 pub use learned::Learned;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};

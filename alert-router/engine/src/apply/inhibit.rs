@@ -9,7 +9,7 @@ use crate::decision::DecisionKind;
 use crate::describe;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, Inhibition, Inhibitions, State, TrackedAlert};
+use crate::state::{Group, Inhibition, Inhibitions, State, TrackedAlert, nodes};
 use crate::time::Timestamp;
 
 /// How long an alert that others can inhibit waits for them, because Alertmanager sends each group
@@ -428,7 +428,7 @@ impl TrackedAlert {
             self.key
                 .starts_at
                 .min(at)
-                .after(describe::nodes::head_start(self))
+                .after(nodes::head_start(self))
                 .max(at.after(WAIT))
         } else {
             at.after(WAIT)

@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use super::Context;
 use crate::decision::DecisionKind;
-use crate::describe::nodes;
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert, nodes};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
 

@@ -6,9 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
-use crate::describe::Identity;
+use crate::labels::identity::Identity;
+use crate::labels::packed::PackedLabels;
 use crate::names::{AlertRef, GroupId, hash_number};
-use crate::state::{Group, PackedLabels, State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::webhook::evidence::Evidence;
 use crate::webhook::{Alert, Status, Webhook};
 

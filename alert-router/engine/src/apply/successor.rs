@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 use std::time::Duration;
 
-use crate::describe;
+use crate::labels::identity::thing_id;
 use crate::policy::Severity;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
@@ -42,12 +42,12 @@ impl Group {
         let mut earlier: BTreeMap<u64, Vec<&TrackedAlert>> = BTreeMap::new();
         for alert in self.alerts.iter().filter(is_earlier) {
             earlier
-                .entry(describe::thing_id(&alert.labels))
+                .entry(thing_id(&alert.labels))
                 .or_default()
                 .push(alert);
         }
         let continued = |(index, new): (usize, &TrackedAlert)| {
-            let same_thing = earlier.get(&describe::thing_id(&new.labels))?;
+            let same_thing = earlier.get(&thing_id(&new.labels))?;
             let old = same_thing
                 .iter()
                 .rev()

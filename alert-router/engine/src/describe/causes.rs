@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::affected_object;
+use crate::labels::affected_object;
 use crate::names::GroupId;
 use crate::state::{Group, OWN_SOURCE, State, TrackedAlert};
 

@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::affected_object::{AffectedObject, host, is_specific};
 use super::summary::{first_clause, full_text, place_and_clause, split_place, summary_has_place};
 use super::third_party::ThirdParty;
+use crate::labels::affected_object::{AffectedObject, host, is_specific};
 use crate::state::TrackedAlert;
 use crate::text::{clean, cut, units};
 

@@ -4,36 +4,27 @@
 //! contained. `render` adds the markup of each target.
 //!
 //! `summary` reads the annotations of rules that follow our convention. `third_party` makes a line
-//! for the alerts of other rule sets, with `affected_object` and `tidy`. `reporter` tells the
-//! exporter's labels from the object's. `combined` describes several alerts in one line.
+//! for the alerts of other rule sets, with `tidy`. `combined` describes several alerts in one line.
 
-mod affected_object;
 pub(crate) mod causes;
 mod combined;
 mod ending;
-mod identity;
-pub(crate) mod nodes;
-mod reporter;
 mod summary;
-mod thing;
 mod third_party;
 mod tidy;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-pub(crate) use affected_object::{host, is_informative};
 pub(crate) use combined::distinct_lines;
-pub use identity::Identity;
-pub(crate) use identity::may_change;
-pub(crate) use reporter::namespace_of_prometheus;
 pub(crate) use summary::{
     action, description, full_text, resolved_text, short_text, split_place, summary_has_place,
     without_advice,
 };
-pub(crate) use thing::{deployment_of, thing_id};
 use third_party::ThirdParty;
+pub(crate) use tidy::MAX_TEXT;
 
+use crate::labels::affected_object::host;
 use crate::names::{AlertKey, hash_number};
 use crate::policy::Severity;
 use crate::state::heartbeat::REPLICA_LABELS;
@@ -41,9 +32,6 @@ use crate::state::{Group, TrackedAlert};
 use crate::text::cut;
 use crate::time::Timestamp;
 
-/// The longest description of alerts, in UTF-16 units. It fits into the first line of a message,
-/// after the mark.
-pub(crate) const MAX_TEXT: usize = 107;
 /// The longest subject, in UTF-16 units.
 const MAX_SUBJECT: usize = 78;
 

@@ -1,9 +1,9 @@
 //! Texts from the annotations of an alert's rule. By our convention `summary` is the whole line and
 //! begins with a place: `odin: pool tank DEGRADED, can lose 0 more disks`.
 
-use super::affected_object::host;
 use super::third_party::ThirdParty;
 use super::tidy::{annotation, tidy};
+use crate::labels::affected_object::host;
 use crate::state::TrackedAlert;
 use crate::text::cut;
 

@@ -1,12 +1,12 @@
 //! A line for alerts of other rule sets. Their `summary` often names nothing ("Pod is crash
 //! looping."): which pod it is stands in the labels, and the figures stand in the `description`.
 
-use super::MAX_TEXT;
-use super::affected_object::{AffectedObject, HOST, POD, Scope};
 use super::tidy::{
-    annotation, capitalize, has_digit, sentences, spaced_name, tidy, trim_punctuation,
+    MAX_TEXT, annotation, capitalize, has_digit, sentences, spaced_name, tidy, trim_punctuation,
 };
-use crate::state::{PackedLabels, TrackedAlert};
+use crate::labels::affected_object::{AffectedObject, HOST, POD, Scope};
+use crate::labels::packed::PackedLabels;
+use crate::state::TrackedAlert;
 use crate::text::{clean, units};
 
 /// Verbs that end the subject of a sentence.

@@ -1,10 +1,14 @@
 //! Prepares the texts of rules for a line. Those of other rule sets are also shortened: no label
 //! dumps, no exporter addresses, rounded numbers.
 
-use super::affected_object::without_scheme;
-use crate::state::{PackedLabels, TrackedAlert};
+use crate::labels::affected_object::without_scheme;
+use crate::labels::packed::PackedLabels;
+use crate::state::TrackedAlert;
 use crate::text::{clean, cut};
 
+/// The longest description of alerts, in UTF-16 units. It fits into the first line of a message,
+/// after the mark.
+pub(crate) const MAX_TEXT: usize = 107;
 /// The router's own marks. They are removed from the beginning of an annotation, because it could
 /// misstate the severity.
 const MARKS: [char; 9] = ['🔴', '🟠', '🔵', '✅', '⏸', '🧪', '🟢', '🟡', ' '];

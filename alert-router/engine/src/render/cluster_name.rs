@@ -1,8 +1,9 @@
 //! Host names that only the DNS of a Kubernetes cluster resolves. A link to one leads nowhere on a
 //! phone.
 
-use crate::describe::{deployment_of, namespace_of_prometheus};
-use crate::state::PackedLabels;
+use crate::labels::packed::PackedLabels;
+use crate::labels::pod_name::deployment_of;
+use crate::labels::reporter::namespace_of_prometheus;
 
 /// Namespaces in which monitoring is usually installed. None is a top-level domain.
 const NAMESPACES: [&str; 8] = [

@@ -7,6 +7,7 @@ use super::links::{self, Link};
 use super::{line, unknown};
 use crate::describe::{self, MAX_TEXT};
 use crate::event::Suppression;
+use crate::labels::affected_object::is_informative;
 use crate::names::GroupId;
 use crate::notification::Notification;
 use crate::policy::{Policy, Severity};
@@ -268,7 +269,7 @@ fn facts(group: &Group) -> Vec<(String, String)> {
             .all(|other| other.labels.get(name) == Some(value))
     };
     let shared = alert.labels.iter().filter(|(name, value)| {
-        describe::is_informative(&alert.labels, name) && !value.is_empty() && is_shared(name, value)
+        is_informative(&alert.labels, name) && !value.is_empty() && is_shared(name, value)
     });
     let alertname = if describe::summary_has_place(alert) {
         None

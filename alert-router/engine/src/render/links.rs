@@ -8,7 +8,7 @@ use url::Url;
 
 use super::cluster_name::is_inside_cluster;
 use super::message;
-use crate::describe::Identity;
+use crate::labels::identity::Identity;
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
 use crate::state::{Group, TrackedAlert};

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{PackedLabels, SenderState, TrackedAlert};
+use super::{SenderState, TrackedAlert};
+use crate::labels::packed::PackedLabels;
 use crate::policy::Policy;
 use crate::time::Timestamp;
 use crate::webhook::evidence::Report;

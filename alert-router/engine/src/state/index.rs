@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Group, OWN_SOURCE};
-use crate::describe::may_change;
+use crate::labels::identity::may_change;
 use crate::names::{GroupId, TargetName, hash_number};
 use crate::time::Timestamp;
 use crate::webhook::Labels;

@@ -9,8 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::rules_by_name::RulesByName;
-use super::{Group, Groups, Inhibition, TrackedAlert};
-use crate::describe::nodes;
+use super::{Group, Groups, Inhibition, TrackedAlert, nodes};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
 use crate::time::Timestamp;

@@ -16,6 +16,7 @@ pub(crate) mod history;
 mod index;
 mod inhibitions;
 mod mute;
+pub(crate) mod nodes;
 pub(crate) mod outage;
 pub(crate) mod partner;
 mod rules_by_name;
@@ -38,7 +39,7 @@ pub(crate) use groups::Groups;
 pub(crate) use index::Index;
 pub(crate) use inhibitions::Inhibitions;
 pub(crate) use target::{DeliveryState, TargetState};
-pub(crate) use tracked_alert::{Inhibition, PackedLabels, TrackedAlert};
+pub(crate) use tracked_alert::{Inhibition, TrackedAlert};
 
 /// Everything the engine remembers. The same events always give the same state.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

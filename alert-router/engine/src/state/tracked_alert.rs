@@ -1,18 +1,16 @@
 //! One firing of an alert, from its start to its end.
-//!
-//! Its labels are stored in one string: an alert storm brings ten thousand alerts, and a map of
-//! three labels would allocate a node made for eleven.
 
 use std::num::NonZeroU64;
 
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
 use super::certainty::{Certainty, UNKNOWN_AFTER};
+use crate::labels::packed::{PackedLabels, pairs};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::Severity;
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
-use crate::webhook::{Alert, Labels, Status, grafana};
+use crate::webhook::{Alert, Status, grafana};
 
 /// The annotations that messages are made of. The others are not stored.
 const STORED_ANNOTATIONS: [&str; 11] = [
@@ -264,99 +262,11 @@ impl TrackedAlert {
     }
 }
 
-fn pairs(labels: &Labels) -> impl Iterator<Item = (&str, &str)> {
-    labels
-        .iter()
-        .map(|(name, value)| (name.as_str(), value.as_str()))
-}
-
 /// The key of the firing that a webhook reports.
 pub(crate) fn alert_key(alert: &Alert) -> AlertKey {
     AlertKey {
         fingerprint: alert.fingerprint.clone(),
         starts_at: alert.starts_at,
-    }
-}
-
-/// Labels or annotations, in the order in which they were added.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct PackedLabels {
-    /// Name, value, name, value … without a separator, because a label may contain any character.
-    text: Box<str>,
-    /// For each label the end of its name and the end of its value.
-    ends: Box<[(u32, u32)]>,
-}
-
-impl PackedLabels {
-    /// Packs names and values.
-    pub(crate) fn new<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Self {
-        let mut text = String::new();
-        let mut ends = Vec::new();
-        for (name, value) in pairs {
-            text.push_str(name);
-            let name_end = end(&text);
-            text.push_str(value);
-            ends.push((name_end, end(&text)));
-        }
-        Self {
-            text: text.into(),
-            ends: ends.into(),
-        }
-    }
-
-    /// All names and values.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
-        let starts = std::iter::once(0).chain(self.ends.iter().map(|(_, value_end)| *value_end));
-        let labels = starts.zip(&self.ends);
-        labels.map(|(start, (name_end, value_end))| {
-            (
-                self.slice(start, *name_end),
-                self.slice(*name_end, *value_end),
-            )
-        })
-    }
-
-    /// The labels as a map, for the routes.
-    pub(crate) fn to_labels(&self) -> Labels {
-        self.iter()
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect()
-    }
-
-    /// The value of a label.
-    pub(crate) fn get(&self, name: &str) -> Option<&str> {
-        self.iter()
-            .find(|(known, _)| *known == name)
-            .map(|(_, value)| value)
-    }
-
-    fn slice(&self, from: u32, to: u32) -> &str {
-        self.text
-            .get(from as usize..to as usize)
-            .unwrap_or_default()
-    }
-}
-
-/// The end of a text. A webhook of four gigabytes is refused long before.
-fn end(text: &str) -> u32 {
-    u32::try_from(text.len()).unwrap_or(u32::MAX)
-}
-
-impl From<&Labels> for PackedLabels {
-    fn from(labels: &Labels) -> Self {
-        Self::new(pairs(labels))
-    }
-}
-
-impl Serialize for PackedLabels {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(self.iter())
-    }
-}
-
-impl<'de> Deserialize<'de> for PackedLabels {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(Self::from(&Labels::deserialize(deserializer)?))
     }
 }
 
@@ -372,29 +282,5 @@ mod tests {
             "{} bytes",
             size_of::<TrackedAlert>()
         );
-    }
-
-    #[test]
-    fn labels_are_unpacked_as_they_were() {
-        for pairs in [
-            &[][..],
-            &[("", "")],
-            &[("a", "1"), ("b", ""), ("ö\0", "…\u{ffff}"), ("", "x")],
-        ] {
-            let packed = PackedLabels::new(pairs.iter().copied());
-            assert_eq!(packed.iter().collect::<Vec<_>>(), pairs);
-            for (name, value) in pairs {
-                assert_eq!(packed.get(name), Some(*value));
-            }
-            assert_eq!(packed.get("ab"), None);
-        }
-    }
-
-    #[test]
-    fn a_checkpoint_contains_them_as_a_map() {
-        let packed = PackedLabels::new([("alertname", "Down"), ("node", "odin")]);
-        let json = serde_json::to_string(&packed).unwrap();
-        assert_eq!(json, r#"{"alertname":"Down","node":"odin"}"#);
-        assert_eq!(serde_json::from_str::<PackedLabels>(&json).unwrap(), packed);
     }
 }

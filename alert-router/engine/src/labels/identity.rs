@@ -5,10 +5,11 @@
 
 use std::net::SocketAddr;
 
-use super::affected_object::{AffectedObject, POD};
+use super::affected_object::{AffectedObject, POD, is_address, node};
+use super::packed::PackedLabels;
+use super::pod_name::{GENERATED, deployment_of, is_scheduled_time, owner_of_pod, without_suffix};
 use super::reporter::{Reporter, is_of_reporter};
-use super::thing::{GENERATED, deployment_of, owner_of_pod};
-use crate::state::PackedLabels;
+use crate::names::hash_number;
 use crate::webhook::Labels;
 
 /// Labels of a pod that some scrape configurations copy. They change with each version of its
@@ -18,6 +19,8 @@ const OF_VERSION: [&str; 3] = [
     "controller_revision_hash",
     "pod_template_generation",
 ];
+/// Labels that have another value in each pod.
+const OF_ONE_POD: [&str; 5] = ["uid", "id", "container_id", "pod_ip", "image_id"];
 /// Exporters whose `instance` is the address that they probe.
 const PROBERS: [&str; 4] = ["blackbox", "snmp", "ipmi", "probe"];
 
@@ -87,6 +90,21 @@ impl Identity {
     pub fn is_of_state_metrics(labels: &Labels) -> bool {
         Reporter::of(&labels.into()) == Reporter::StateMetrics
     }
+}
+
+/// A number that the alerts of one rule about one thing share, whatever their severity and the name
+/// of its pod.
+pub(crate) fn thing_id(labels: &PackedLabels) -> u64 {
+    let has_pod = labels.get("pod").is_some();
+    let lasting = labels.iter().filter_map(|(name, value)| match name {
+        "severity" => None,
+        "instance" if has_pod && is_address(value) => None,
+        _ if has_pod && OF_ONE_POD.contains(&name) => None,
+        "pod" | "exported_pod" => Some([name, owner_of_pod(value)]),
+        "job_name" => Some([name, without_suffix(value, is_scheduled_time)]),
+        _ => Some([name, value]),
+    });
+    hash_number(lasting.flatten().chain(node(labels).as_deref()))
 }
 
 /// Whether a label with this name may have another value after a move.
@@ -219,5 +237,19 @@ mod tests {
     #[test]
     fn a_name_with_other_characters_becomes_no_regular_expression() {
         assert_eq!(identity("job=a instance=b pod=.*-x2x4k").pods, None);
+    }
+
+    #[test]
+    fn the_address_of_a_host_tells_things_apart_and_that_of_a_pod_does_not() {
+        let id =
+            |pod, instance| thing_id(&PackedLabels::new([("instance", instance), ("pod", pod)]));
+        assert_eq!(
+            id("wiki-x2x4k", "10.1.0.7:80"),
+            id("wiki-q7wzn", "10.1.0.8:80")
+        );
+        assert_ne!(
+            id("node-exporter-x2x4k", "10.0.0.1:9100"),
+            id("node-exporter-q7wzn", "10.0.0.2:9100")
+        );
     }
 }

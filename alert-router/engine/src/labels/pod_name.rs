@@ -1,30 +1,9 @@
-//! What stays the same in the labels of an alert when Kubernetes replaces a pod or a job.
-
-use super::affected_object::{is_address, node};
-use crate::names::hash_number;
-use crate::state::PackedLabels;
+//! The names that Kubernetes generates for pods and jobs.
 
 /// The characters of the names that Kubernetes generates (`k8s.io/apimachinery/pkg/util/rand`).
 pub(super) const GENERATED: &str = "bcdfghjklmnpqrstvwxz2456789";
 /// The longest name that Kubernetes generates.
 const MAX_GENERATED: usize = 63;
-/// Labels that have another value in each pod.
-const OF_ONE_POD: [&str; 5] = ["uid", "id", "container_id", "pod_ip", "image_id"];
-
-/// A number that the alerts of one rule about one thing share, whatever their severity and the name
-/// of its pod.
-pub(crate) fn thing_id(labels: &PackedLabels) -> u64 {
-    let has_pod = labels.get("pod").is_some();
-    let lasting = labels.iter().filter_map(|(name, value)| match name {
-        "severity" => None,
-        "instance" if has_pod && is_address(value) => None,
-        _ if has_pod && OF_ONE_POD.contains(&name) => None,
-        "pod" | "exported_pod" => Some([name, owner_of_pod(value)]),
-        "job_name" => Some([name, without_suffix(value, is_scheduled_time)]),
-        _ => Some([name, value]),
-    });
-    hash_number(lasting.flatten().chain(node(labels).as_deref()))
-}
 
 /// `wiki` for `wiki-6d9f7c5b8-x2x4k` of a deployment, `wiki-x2x4k` of a daemon set, and
 /// `wiki-29391234-x2x4k` of a cron job.
@@ -60,11 +39,11 @@ fn is_generated(part: &str) -> bool {
 }
 
 /// A cron job names its jobs by the minutes since 1970.
-fn is_scheduled_time(part: &str) -> bool {
+pub(super) fn is_scheduled_time(part: &str) -> bool {
     part.len() == 8 && part.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {
+pub(super) fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {
     name.rsplit_once('-')
         .filter(|(_, suffix)| is_suffix(suffix))
         .map_or(name, |(before, _)| before)
@@ -87,19 +66,5 @@ mod tests {
         for name in ["wiki-0", "wiki-redis", "wiki-29391234", "-", ""] {
             assert_eq!(owner_of_pod(name), name);
         }
-    }
-
-    #[test]
-    fn the_address_of_a_host_tells_things_apart_and_that_of_a_pod_does_not() {
-        let id =
-            |pod, instance| thing_id(&PackedLabels::new([("instance", instance), ("pod", pod)]));
-        assert_eq!(
-            id("wiki-x2x4k", "10.1.0.7:80"),
-            id("wiki-q7wzn", "10.1.0.8:80")
-        );
-        assert_ne!(
-            id("node-exporter-x2x4k", "10.0.0.1:9100"),
-            id("node-exporter-q7wzn", "10.0.0.2:9100")
-        );
     }
 }

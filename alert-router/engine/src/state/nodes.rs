@@ -3,8 +3,8 @@
 use gjallarhorn_text::host::short;
 use std::time::Duration;
 
-use super::host;
-use crate::state::TrackedAlert;
+use super::TrackedAlert;
+use crate::labels::affected_object::host;
 
 /// More nodes than an alert of a small cluster names.
 const MAX_NODES: usize = 16;

@@ -4,7 +4,7 @@
 //! and `instance` of the scraped pod. If the series has such a label itself, that stays
 //! (`honorLabels`) or becomes `exported_…`. So the name of a label does not say whose it is.
 
-use crate::state::PackedLabels;
+use super::packed::PackedLabels;
 
 /// Labels of kube-state-metrics that name an object which is in a namespace and on no node.
 const ON_NO_NODE: [&str; 10] = [

@@ -3,9 +3,9 @@
 
 use gjallarhorn_text::host::{bare, is_ip};
 
+use super::packed::PackedLabels;
+use super::pod_name::deployment_of;
 use super::reporter::{Reporter, is_of_reporter, namespace_of_prometheus};
-use super::thing::deployment_of;
-use crate::state::PackedLabels;
 use crate::text::{clean, cut};
 
 /// The longest name of an object or host, in UTF-16 units. Kubernetes allows 63 characters for each
@@ -14,20 +14,20 @@ const MAX_NAME: usize = 64;
 
 /// A kind of object that alerts are about.
 #[derive(Debug, PartialEq)]
-pub(super) struct Kind {
+pub(crate) struct Kind {
     /// Labels that name such an object, the best first.
     labels: &'static [&'static str],
     /// The noun with which they are counted: `2 more pods`. Empty if there is no good one.
-    pub(super) noun: &'static str,
+    pub(crate) noun: &'static str,
     /// Nouns that rules use for it at the beginning of a sentence, in lower case.
-    pub(super) nouns: &'static [&'static str],
+    pub(crate) nouns: &'static [&'static str],
     /// What its name needs so that a person can find it.
-    pub(super) scope: Scope,
+    pub(crate) scope: Scope,
 }
 
 /// What the name of an object needs so that a person can find it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Scope {
+pub(crate) enum Scope {
     /// The namespace, which is part of the name: `media/jellyfin-0`.
     Namespace,
     /// The host, which comes before it: `odin: …`.
@@ -130,7 +130,7 @@ const OBJECTS: [Kind; 15] = [
         Scope::Host,
     ),
 ];
-pub(super) const POD: Kind = kind(&["pod"], "pod", &["pod", "container"], Scope::Namespace);
+pub(crate) const POD: Kind = kind(&["pod"], "pod", &["pod", "container"], Scope::Namespace);
 /// Parts of a host. They come after pods, because the metrics of a pod's traffic have a `device`
 /// label, too.
 const HOST_PARTS: [Kind; 3] = [
@@ -183,7 +183,7 @@ const ADDRESS: Kind = kind(
     Scope::Everywhere,
 );
 /// For alerts whose labels name only a host.
-pub(super) const HOST: Kind = kind(
+pub(crate) const HOST: Kind = kind(
     &["node"],
     "host",
     &["node", "host", "instance"],
@@ -227,7 +227,7 @@ const UNSPECIFIC: [&str; 25] = [
 ];
 
 /// Whether the value of this label can distinguish alerts for a person.
-pub(super) fn is_specific(name: &str) -> bool {
+pub(crate) fn is_specific(name: &str) -> bool {
     !UNSPECIFIC.contains(&name) && !name.starts_with("__")
 }
 
@@ -239,19 +239,19 @@ pub(crate) fn is_informative(labels: &PackedLabels, name: &str) -> bool {
 }
 
 /// The object that an alert is about.
-pub(super) struct AffectedObject {
-    pub(super) kind: &'static Kind,
+pub(crate) struct AffectedObject {
+    pub(crate) kind: &'static Kind,
     /// The value of its label.
-    pub(super) label: String,
+    pub(crate) label: String,
     /// The name for people: `media/jellyfin-0`, `/var`, `photos.example.org`.
-    pub(super) name: String,
+    pub(crate) name: String,
     /// The host it is on, if one is known.
-    pub(super) host: Option<String>,
+    pub(crate) host: Option<String>,
 }
 
 impl AffectedObject {
     /// The object that the labels name, or else the host.
-    pub(super) fn from_labels(labels: &PackedLabels) -> Option<Self> {
+    pub(crate) fn from_labels(labels: &PackedLabels) -> Option<Self> {
         let host = host(labels);
         let (kind, label) = find_object(labels).or_else(|| Some((&HOST, host.clone()?)))?;
         let name = if kind.scope == Scope::Namespace {
@@ -269,7 +269,7 @@ impl AffectedObject {
 
     /// The node in the place of the scraped pod, if the rule's text names only the node. An agent
     /// on each node reports in that way.
-    pub(super) fn or_node_in(self, text: &str, labels: &PackedLabels) -> Self {
+    pub(crate) fn or_node_in(self, text: &str, labels: &PackedLabels) -> Self {
         let is_only_scraped =
             self.kind == &POD && !is_from_kubernetes(labels) && !text.contains(&self.label);
         match value(labels, "node") {
@@ -284,7 +284,7 @@ impl AffectedObject {
     }
 
     /// Its name in a line that begins with `first`; `None` if both have the same name.
-    pub(super) fn name_beside(&self, first: &Self) -> Option<String> {
+    pub(crate) fn name_beside(&self, first: &Self) -> Option<String> {
         match &self.host {
             Some(host) if self.kind.scope == Scope::Host && self.host != first.host => {
                 Some(format!("{host} {}", self.name))
@@ -421,7 +421,7 @@ fn in_namespace(labels: &PackedLabels, name: &str) -> String {
 }
 
 /// A URL without its scheme and last slash.
-pub(super) fn without_scheme(text: &str) -> String {
+pub(crate) fn without_scheme(text: &str) -> String {
     text.replace("https://", "")
         .replace("http://", "")
         .trim_end_matches('/')
@@ -429,7 +429,7 @@ pub(super) fn without_scheme(text: &str) -> String {
 }
 
 /// Whether this is an IP address and not a name.
-pub(super) fn is_address(instance: &str) -> bool {
+pub(crate) fn is_address(instance: &str) -> bool {
     is_ip(bare(instance))
 }
 
