@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::changes::{Change, Changes};
-use super::doubt::Doubts;
-use super::evidence::Reading;
 use super::merge::{self, Effect, Lookup, Merge};
+use super::resolution::by_webhook::Reading;
+use super::resolution::transitions::Transitions;
 use super::returns::QuietReturns;
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
@@ -39,7 +39,7 @@ impl GroupUpdate<'_, '_> {
             ..Changes::default()
         };
         self.merge(group, alerts, &mut changes);
-        let doubts = self.record_readings(group);
+        let transitions = self.record_readings(group);
         group.link_successors(self.context.at);
         quiet.mark(self.context, self.id, group);
         // Only now, because `merge` needs the time of the end to recognise late copies.
@@ -48,7 +48,7 @@ impl GroupUpdate<'_, '_> {
         }
         group.alerts.shrink_to_fit();
         self.record_changes(group, &changes);
-        doubts.record(self.context, self.id, group);
+        transitions.record(self.context, self.id, group);
         self.update_details(group, &changes);
         retry_at_once_if_critical(group);
         group.add_targets(
@@ -64,7 +64,7 @@ impl GroupUpdate<'_, '_> {
             decision.alerts(merge::keys(alerts.iter().copied()));
         }
         self.close_if_resolved(group, &changes);
-        self.log_changes(group, changes, &doubts);
+        self.log_changes(group, changes, &transitions);
         group.record_unknown(self.context, self.id);
         group.remind_if_due(
             self.context,
@@ -188,21 +188,21 @@ impl GroupUpdate<'_, '_> {
     }
 
     /// Stores how sure the state of each merged alert is.
-    fn record_readings(&self, group: &mut Group) -> Doubts {
+    fn record_readings(&self, group: &mut Group) -> Transitions {
         let readings: BTreeMap<AlertKey, &Reading<'_>> = self
             .readings
             .iter()
             .map(|reading| (alert_key(&reading.merged), reading))
             .collect();
-        let mut doubts = Doubts::default();
+        let mut transitions = Transitions::default();
         for alert in &mut group.alerts {
             let is_merged =
                 |reading: &&&Reading<'_>| (reading.merged.status == Status::Firing) == alert.firing;
             if let Some(reading) = readings.get(&alert.key).filter(is_merged) {
-                reading.record(alert, &mut doubts, self.context.at);
+                reading.record(alert, &mut transitions, self.context.at);
             }
         }
-        doubts
+        transitions
     }
 
     /// Counts the alerts that are missing, and raises the revision if anything changed.
@@ -290,7 +290,7 @@ impl GroupUpdate<'_, '_> {
         }
     }
 
-    fn log_changes(&mut self, group: &Group, changes: Changes, doubts: &Doubts) {
+    fn log_changes(&mut self, group: &Group, changes: Changes, transitions: &Transitions) {
         let log = &mut self.context.log;
         if changes.opened {
             let reason = format!("episode {} begins: {}", group.episode, group.subject);
@@ -298,7 +298,7 @@ impl GroupUpdate<'_, '_> {
                 .group(self.id)
                 .alerts([]);
         }
-        if changes.alerts.is_empty() && doubts.is_empty() {
+        if changes.alerts.is_empty() && transitions.is_empty() {
             let reason = if changes.texts {
                 "only annotations or values changed"
             } else {

@@ -4,23 +4,17 @@
 //! [`apply`] hands each kind of event to its file. The other files help them: `group_update`
 //! applies a webhook to its group, `merge` merges one of its alerts, `successor` finds the alert
 //! that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which
-//! alerts another one explains, `own_alerts` makes the router's own alerts, `silence` those about a
-//! broken chain, `reminder` decides about reminders, `returns` about alerts that are back without a
-//! message, and `table` keeps the index of the groups.
-//! `evidence` reads a webhook for what it proves, `unknown` decides about alerts without fresh
-//! data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has, with
-//! the answers that `scrape` stores. `moved` follows an alert whose exporter has a new pod.
+//! alerts another one explains, `own_alerts` makes the router's own alerts, `reminder` decides
+//! about reminders, `returns` about alerts that are back without a message, and `table` keeps the
+//! index of the groups. `moved` follows an alert whose exporter has a new pod. `resolution` decides
+//! whether an alert has ended, and how that is known.
 
 mod acknowledge;
 mod changes;
 mod clock;
-mod doubt;
-mod evidence;
 pub(crate) mod format_1;
-mod gone;
 mod group_update;
 mod inhibit;
-mod lost;
 mod maintenance;
 mod merge;
 mod moved;
@@ -29,12 +23,10 @@ mod own_alerts;
 mod partner;
 mod reaction;
 mod reminder;
+mod resolution;
 mod returns;
-mod scrape;
-mod silence;
 mod successor;
 mod table;
-mod unknown;
 mod webhook;
 
 use crate::chain;

@@ -1,6 +1,7 @@
 //! Alerts about the router's own state: unreadable webhooks, stopped targets, a full table of
-//! groups, its configuration and its disk, and those of `silence` and `partner`. They are processed
-//! like the alerts of a webhook. No sender repeats them, so a timer repeats the critical ones.
+//! groups, its configuration and its disk, and those of `sender_down` and `partner`. They are
+//! processed like the alerts of a webhook. No sender repeats them, so a timer repeats the critical
+//! ones.
 
 use std::time::Duration;
 
@@ -259,8 +260,8 @@ impl State {
             let open = self.faults_of(part).into_iter();
             let ids: Vec<GroupId> = open.map(|(id, _)| id.clone()).collect();
             let at = context.at;
-            return self.judge(context, &ids, |alert, doubts| {
-                doubts.end(
+            return self.judge(context, &ids, |alert, transitions| {
+                transitions.end(
                     alert,
                     (Ending::Recovered, at),
                     "the router sees that it works",
@@ -393,8 +394,8 @@ impl State {
             .filter_map(|about| Some(self.own_group(about)?.0.clone()))
             .collect();
         let at = context.at;
-        self.judge(context, &ids, |alert, doubts| {
-            doubts.end(
+        self.judge(context, &ids, |alert, transitions| {
+            transitions.end(
                 alert,
                 (Ending::Removed, at),
                 "the target is no longer in the configuration",

@@ -80,8 +80,8 @@ impl State {
             .filter(|(_, group)| is_other(group))
             .map(|(id, _)| id.clone())
             .collect();
-        self.judge(context, &others, |alert, doubts| {
-            doubts.end(
+        self.judge(context, &others, |alert, transitions| {
+            transitions.end(
                 alert,
                 (Ending::Removed, at),
                 "it is no longer the partner",
@@ -183,10 +183,10 @@ impl State {
 
     fn learn_end(&mut self, context: &mut Context<'_>, id: &GroupId, end: End) {
         let at = context.at;
-        self.judge(context, std::slice::from_ref(id), |alert, doubts| {
+        self.judge(context, std::slice::from_ref(id), |alert, transitions| {
             // Without data, only a person can have closed it.
             alert.certainty_mut().by_person = end.ending == Ending::Removed && alert.is_unknown();
-            doubts.end(
+            transitions.end(
                 alert,
                 (end.ending, end.at),
                 "the partner has seen its end",

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::changes::Change;
-use super::evidence::{Reader, Reading};
 use super::group_update::GroupUpdate;
 use super::merge::{self};
+use super::resolution::by_webhook::{Reader, Reading};
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId, hash};

@@ -19,10 +19,10 @@ mod mute;
 pub(crate) mod nodes;
 pub(crate) mod outage;
 pub(crate) mod partner;
+mod resolution;
 mod rules_by_name;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
-mod unknown;
 pub(crate) mod watched;
 
 use std::collections::BTreeMap;

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Context;
-use super::changes::add_to_timeline;
+use crate::apply::Context;
+use crate::apply::changes::add_to_timeline;
 use crate::decision::DecisionKind;
 use crate::learned::End;
 use crate::names::{AlertKey, GroupId};
@@ -20,12 +20,12 @@ const EXPIRY: Duration = Duration::from_secs(240);
 
 /// What happened to the alerts of one group.
 #[derive(Default)]
-pub(super) struct Doubts {
-    steps: BTreeMap<Step, Vec<AlertKey>>,
+pub(crate) struct Transitions {
+    steps: BTreeMap<Transition, Vec<AlertKey>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Step {
+enum Transition {
     Raised(Reason),
     Scraped(&'static str),
     Shown,
@@ -33,8 +33,8 @@ enum Step {
     Ended(Ending, &'static str),
 }
 
-impl Doubts {
-    fn add(&mut self, step: Step, alert: &TrackedAlert) {
+impl Transitions {
+    fn add(&mut self, step: Transition, alert: &TrackedAlert) {
         self.steps.entry(step).or_default().push(alert.key.clone());
     }
 
@@ -62,7 +62,7 @@ impl Doubts {
             is_shown,
         });
         if same.is_none() {
-            self.add(Step::Raised(reason), alert);
+            self.add(Transition::Raised(reason), alert);
         }
     }
 
@@ -105,7 +105,7 @@ impl Doubts {
         {
             doubt.since = doubt.since.max(certainty.dropped_at.unwrap_or_default());
         }
-        self.add(Step::Scraped(answer.description()), alert);
+        self.add(Transition::Scraped(answer.description()), alert);
     }
 
     /// Prometheus says that it has no data.
@@ -128,12 +128,12 @@ impl Doubts {
                 is_shown: true,
                 ..doubt
             });
-            self.add(Step::Shown, alert);
+            self.add(Transition::Shown, alert);
         }
     }
 
     /// The fault is seen again.
-    pub(super) fn clear(&mut self, alert: &mut TrackedAlert) {
+    pub(crate) fn clear(&mut self, alert: &mut TrackedAlert) {
         if let Some(doubt) = alert.doubt() {
             let certainty = alert.certainty_mut();
             certainty.doubt = None;
@@ -141,7 +141,7 @@ impl Doubts {
             certainty.scraped = None;
             certainty.reported_by = Vec::new();
             self.add(
-                Step::Cleared {
+                Transition::Cleared {
                     was_shown: doubt.is_shown,
                 },
                 alert,
@@ -150,7 +150,7 @@ impl Doubts {
     }
 
     /// Ends an alert without a webhook. `why` is for the ledger.
-    pub(super) fn end(
+    pub(crate) fn end(
         &mut self,
         alert: &mut TrackedAlert,
         end: (Ending, Timestamp),
@@ -160,24 +160,24 @@ impl Doubts {
         let (ending, ended_at) = end;
         alert.resolve(at, ended_at);
         alert.certainty_mut().ending = ending;
-        self.add(Step::Ended(ending, why), alert);
+        self.add(Transition::Ended(ending, why), alert);
     }
 
     /// The alerts that were ended.
-    pub(super) fn ended(&self) -> impl Iterator<Item = &AlertKey> {
+    pub(crate) fn ended(&self) -> impl Iterator<Item = &AlertKey> {
         self.steps
             .iter()
-            .filter(|(step, _)| matches!(step, Step::Ended(..)))
+            .filter(|(step, _)| matches!(step, Transition::Ended(..)))
             .flat_map(|(_, keys)| keys)
     }
 
     /// Whether nothing happened.
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.steps.is_empty()
     }
 
     /// Adds the steps to the ledger, and those that a person sees to the message.
-    pub(super) fn record(&self, context: &mut Context<'_>, id: &GroupId, group: &mut Group) {
+    pub(crate) fn record(&self, context: &mut Context<'_>, id: &GroupId, group: &mut Group) {
         let mut is_visible = false;
         for (step, keys) in &self.steps {
             let (kind, reason) = step.decision();
@@ -203,7 +203,7 @@ impl Doubts {
     }
 }
 
-impl Step {
+impl Transition {
     const fn decision(self) -> (DecisionKind, &'static str) {
         match self {
             Self::Raised(Reason::NoData) => (
@@ -242,7 +242,7 @@ impl Step {
 
 impl Group {
     /// Closes the episode, in which nothing fires any more.
-    pub(super) fn close(&mut self, context: &mut Context<'_>, id: &GroupId) {
+    pub(crate) fn close(&mut self, context: &mut Context<'_>, id: &GroupId) {
         self.open = false;
         self.stale = false;
         self.closed_at = Some(context.at);
@@ -273,7 +273,7 @@ impl Group {
     }
 
     /// Records that the group as a whole has become unknown, or is no longer.
-    pub(super) fn record_unknown(&mut self, context: &mut Context<'_>, id: &GroupId) {
+    pub(crate) fn record_unknown(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let is_unknown = self.unknown_since().is_some();
         if std::mem::replace(&mut self.was_unknown, is_unknown) == is_unknown || !self.open {
             return;

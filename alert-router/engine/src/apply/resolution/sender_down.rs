@@ -7,8 +7,8 @@
 
 use std::time::Duration;
 
-use super::Context;
-use super::own_alerts::OwnAlert;
+use crate::apply::Context;
+use crate::apply::own_alerts::OwnAlert;
 use crate::chain::{self, ChainBreak};
 use crate::decision::DecisionKind;
 use crate::describe::causes::SILENT;
@@ -112,7 +112,7 @@ fn rules_missing(sender: &str) -> OwnAlert<'static> {
 
 impl Group {
     /// The sender whose silence it reports.
-    pub(super) fn silent_sender(&self) -> Option<&str> {
+    pub(crate) fn silent_sender(&self) -> Option<&str> {
         // Any rule can set the label `about`.
         if !self.is_own() {
             return None;
@@ -124,7 +124,7 @@ impl Group {
 
 impl State {
     /// Reports the senders that have been silent for too long.
-    pub(super) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
+    pub(crate) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
         let mut silent = Vec::new();
         for (name, sender) in self.senders.iter().filter(|(_, sender)| !sender.silent) {
             if let Some(since) =
@@ -139,7 +139,7 @@ impl State {
     }
 
     /// Reports a sender whose last webhook arrived at `since`.
-    pub(super) fn report_silent_sender(
+    pub(crate) fn report_silent_sender(
         &mut self,
         context: &mut Context<'_>,
         name: &str,
@@ -161,7 +161,7 @@ impl State {
     }
 
     /// Raises the alert about a silent sender, or gives it the words for what is known now.
-    pub(super) fn describe_silence(&mut self, context: &mut Context<'_>, name: &str) {
+    pub(crate) fn describe_silence(&mut self, context: &mut Context<'_>, name: &str) {
         let Some(sender) = self.senders.get(name).filter(|sender| sender.silent) else {
             return;
         };
@@ -182,7 +182,7 @@ impl State {
 
     /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is
     /// expected, arrive again. A restart of the router does not show that.
-    pub(super) fn end_silence(&mut self, context: &mut Context<'_>, name: &str) {
+    pub(crate) fn end_silence(&mut self, context: &mut Context<'_>, name: &str) {
         let is_broken = self.outage_of(name).is_some_and(|outage| outage.is_certain);
         let Some(sender) = self
             .senders
@@ -222,7 +222,7 @@ impl State {
 
     /// A person closes a group. If it reports a sender that was removed or renamed, that sender is
     /// no longer expected.
-    pub(super) fn forget_sender(&mut self, context: &mut Context<'_>, id: &GroupId) {
+    pub(crate) fn forget_sender(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let group = self
             .groups
             .get(id)
@@ -233,8 +233,8 @@ impl State {
         let at = context.at;
         self.senders.remove(&name);
         self.outage.take_if(|outage| outage.sender == name);
-        self.judge(context, std::slice::from_ref(id), |alert, doubts| {
-            doubts.end(alert, (Ending::Removed, at), "a person has closed it", at);
+        self.judge(context, std::slice::from_ref(id), |alert, transitions| {
+            transitions.end(alert, (Ending::Removed, at), "a person has closed it", at);
         });
     }
 
@@ -284,7 +284,7 @@ impl State {
     }
 
     /// Applies the event of [`State::probed`].
-    pub(super) fn record_finding(
+    pub(crate) fn record_finding(
         &mut self,
         context: &mut Context<'_>,
         name: &str,
@@ -316,7 +316,7 @@ impl State {
 
     /// After Watchdog alerts that fire: ends the outage that they disprove, and reports that only
     /// those of other projects have arrived for a while, or that this is over.
-    pub(super) fn check_rules(&mut self, context: &mut Context<'_>, name: &str, firing: &[&Alert]) {
+    pub(crate) fn check_rules(&mut self, context: &mut Context<'_>, name: &str, firing: &[&Alert]) {
         let has_ours = firing.iter().any(|alert| chain::is_our_watchdog(alert));
         let is_expected = context.policy.expects_rules(name);
         let is_disproved =

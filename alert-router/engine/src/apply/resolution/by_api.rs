@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, ReceivedWebhook};
+use crate::apply::{Context, ReceivedWebhook};
 use crate::names::{AlertKey, GroupId};
 use crate::state::heartbeat::Heartbeat;
 use crate::state::{Group, State, TrackedAlert};
@@ -12,7 +12,7 @@ use crate::webhook::{Alert, Status, Webhook};
 impl State {
     /// These alerts are lost. If no evidence, Watchdog alert or scrape target can say more, they
     /// have ended, and the webhooks are processed that the sender should have sent.
-    pub(super) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
+    pub(crate) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
         let gone: BTreeSet<&AlertKey> = gone.iter().collect();
         let at = context.at;
         let heartbeats = self.heartbeats(context, source);
@@ -27,9 +27,9 @@ impl State {
             knows_unknown && gone.contains(&alert.key) && can_be_checked(alert)
         };
         let ids = self.groups_with(source, is_lost);
-        self.judge(context, &ids, |alert, doubts| {
+        self.judge(context, &ids, |alert, transitions| {
             if is_lost(alert) {
-                doubts.lose(alert, at, heartbeats.watch(alert), at);
+                transitions.lose(alert, at, heartbeats.watch(alert), at);
             }
         });
         let is_gone = |alert: &TrackedAlert| gone.contains(&alert.key) && !is_lost(alert);
@@ -60,7 +60,7 @@ impl State {
     }
 
     /// These alerts are not lost.
-    pub(super) fn record_listed(
+    pub(crate) fn record_listed(
         &mut self,
         context: &mut Context<'_>,
         source: &str,
@@ -69,16 +69,16 @@ impl State {
         let listed: BTreeSet<&AlertKey> = listed.iter().collect();
         let is_found = |alert: &TrackedAlert| listed.contains(&alert.key);
         let ids = self.groups_with(source, is_found);
-        self.judge(context, &ids, |alert, doubts| {
+        self.judge(context, &ids, |alert, transitions| {
             alert.was_listed |= is_found(alert);
             if is_found(alert) && alert.is_lost() {
-                doubts.clear(alert);
+                transitions.clear(alert);
             }
         });
     }
 
     /// Applies the evidence of a Watchdog alert that no webhook has brought.
-    pub(super) fn read_listed_watchdog(
+    pub(crate) fn read_listed_watchdog(
         &mut self,
         context: &mut Context<'_>,
         source: &str,

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::doubt::Doubts;
+use super::transitions::Transitions;
 use crate::names::{GroupId, hash_number};
 use crate::state::certainty::{Ending, Reason};
 use crate::state::ended::EndedAlerts;
@@ -25,9 +25,9 @@ const LONGEST_FOR: Duration = Duration::from_secs(3600);
 const TWO_STARTS: Duration = Duration::from_secs(120);
 
 /// One alert of a webhook, and what it means.
-pub(super) struct Reading<'a> {
+pub(crate) struct Reading<'a> {
     /// As it is merged.
-    pub(super) merged: Cow<'a, Alert>,
+    pub(crate) merged: Cow<'a, Alert>,
     /// As it was sent.
     sent: &'a Alert,
     verdict: Verdict,
@@ -48,7 +48,7 @@ enum Verdict {
 }
 
 /// What is known besides the webhook.
-pub(super) struct Reader<'a> {
+pub(crate) struct Reader<'a> {
     firing: BTreeMap<&'a str, &'a TrackedAlert>,
     heartbeats: &'a Heartbeats,
     asks_prometheus: bool,
@@ -57,7 +57,7 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         state: &'a State,
         id: &GroupId,
         heartbeats: &'a Heartbeats,
@@ -79,7 +79,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads an alert; `None` if it is known to be over.
-    pub(super) fn read<'w>(
+    pub(crate) fn read<'w>(
         &self,
         sent: &'w Alert,
         ended: Option<&EndedAlerts>,
@@ -255,7 +255,12 @@ impl<'a> Reader<'a> {
 
 impl Reading<'_> {
     /// Stores in the merged alert how sure its state is.
-    pub(super) fn record(&self, alert: &mut TrackedAlert, doubts: &mut Doubts, at: Timestamp) {
+    pub(crate) fn record(
+        &self,
+        alert: &mut TrackedAlert,
+        transitions: &mut Transitions,
+        at: Timestamp,
+    ) {
         let evidence = Evidence::of(self.sent);
         let is_superseded = evidence
             .is_some_and(|evidence| is_outdated(evidence.evaluated, alert.newest_evidence()));
@@ -264,16 +269,16 @@ impl Reading<'_> {
             (Verdict::Ended(Ending::Recovered), _) => {}
             (Verdict::Ended(ending), _) => alert.certainty_mut().ending = ending,
             (Verdict::Lost, Some(evidence)) => {
-                doubts.raise(alert, Reason::Lost, evidence.last_seen, at)
+                transitions.raise(alert, Reason::Lost, evidence.last_seen, at)
             }
             (Verdict::Lost, None) => {
-                doubts.lose(alert, self.sent.ends_at.unwrap_or(at), self.is_watched, at)
+                transitions.lose(alert, self.sent.ends_at.unwrap_or(at), self.is_watched, at)
             }
             (Verdict::Fires, Some(_)) if is_superseded && !alert.is_lost() => {}
             (Verdict::Fires, Some(evidence)) if evidence.finding != Finding::Fault => {
-                doubts.no_data(alert, evidence, at)
+                transitions.no_data(alert, evidence, at)
             }
-            (Verdict::Fires, _) => doubts.clear(alert),
+            (Verdict::Fires, _) => transitions.clear(alert),
         }
         if self.sent.starts_at != alert.senders_start() {
             alert.certainty_mut().restarted_at = Some(self.sent.starts_at);

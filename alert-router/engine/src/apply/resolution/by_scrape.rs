@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Context;
+use crate::apply::Context;
 use crate::learned::Learned;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::scrape::{Scrape, ScrapeQuestion};
@@ -48,7 +48,7 @@ impl State {
     }
 
     /// Applies whether Prometheus is asked, and what it has answered.
-    pub(super) fn learn_scrapes(&mut self, context: &mut Context<'_>, learned: &Learned) {
+    pub(crate) fn learn_scrapes(&mut self, context: &mut Context<'_>, learned: &Learned) {
         if let Some(is_asked) = learned.asks_prometheus {
             self.asks_prometheus = is_asked;
             let waiting: BTreeSet<GroupId> = self
@@ -69,12 +69,12 @@ impl State {
         let ids: Vec<GroupId> = by_group.keys().map(|id| (*id).clone()).collect();
         let answers: BTreeMap<&AlertKey, Scrape> = by_group.into_values().flatten().collect();
         let at = context.at;
-        self.judge(context, &ids, |alert, doubts| {
+        self.judge(context, &ids, |alert, transitions| {
             // It may have been sent again while Prometheus was asked.
             if alert.is_lost()
                 && let Some(answer) = answers.get(&alert.key)
             {
-                doubts.scraped(alert, *answer, at);
+                transitions.scraped(alert, *answer, at);
             }
         });
     }

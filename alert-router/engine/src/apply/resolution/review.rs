@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::Context;
-use super::doubt::Doubts;
-use super::lost::{END_WAIT, GONE_FOR_GOOD, Lost};
+use super::expiry::{END_WAIT, GONE_FOR_GOOD, Lost};
+use super::transitions::Transitions;
+use crate::apply::Context;
 use crate::describe::causes::Causes;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
@@ -34,7 +34,7 @@ const REVIEW: Duration = Duration::from_secs(10 * 60);
 
 impl State {
     /// The Watchdog alerts of a sender.
-    pub(super) fn heartbeats(&self, context: &Context<'_>, source: &str) -> Heartbeats {
+    pub(crate) fn heartbeats(&self, context: &Context<'_>, source: &str) -> Heartbeats {
         self.senders
             .get(source)
             .map(|sender| sender.heartbeats(context.policy, context.at))
@@ -56,11 +56,11 @@ impl State {
 
     /// Lets `judge` decide about each firing alert of some groups, and then reviews those that are
     /// in doubt.
-    pub(super) fn judge(
+    pub(crate) fn judge(
         &mut self,
         context: &mut Context<'_>,
         ids: &[GroupId],
-        judge: impl Fn(&mut TrackedAlert, &mut Doubts),
+        judge: impl Fn(&mut TrackedAlert, &mut Transitions),
     ) {
         let mut changed = Vec::new();
         for id in ids {
@@ -72,7 +72,7 @@ impl State {
             let was_away = group
                 .review_at
                 .is_some_and(|due| context.at.since(due) > SHARED_REVIEW / 2);
-            let mut doubts = Doubts::default();
+            let mut transitions = Transitions::default();
             for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
                 // A router that did not run could not hear the other Prometheus, so it waits anew.
                 if was_away
@@ -83,17 +83,17 @@ impl State {
                 {
                     doubt.noticed_at = context.at;
                 }
-                judge(alert, &mut doubts);
+                judge(alert, &mut transitions);
                 review(
                     alert,
                     &heartbeats,
                     self.asks_prometheus,
-                    &mut doubts,
+                    &mut transitions,
                     context.at,
                 );
             }
-            self.record_ends(&group, &doubts.ended().collect());
-            group.conclude(context, id, &doubts, &heartbeats);
+            self.record_ends(&group, &transitions.ended().collect());
+            group.conclude(context, id, &transitions, &heartbeats);
             if group.unknown().count() != unknown {
                 changed.push(id.clone());
             }
@@ -106,12 +106,12 @@ impl State {
     }
 
     /// Reviews the alerts of some groups that are in doubt.
-    pub(super) fn review(&mut self, context: &mut Context<'_>, ids: &[GroupId]) {
+    pub(crate) fn review(&mut self, context: &mut Context<'_>, ids: &[GroupId]) {
         self.judge(context, ids, |_, _| {});
     }
 
     /// Remembers ends, so that later webhooks about the same firings are recognised.
-    pub(super) fn record_ends(&mut self, group: &Group, keys: &BTreeSet<&AlertKey>) {
+    pub(crate) fn record_ends(&mut self, group: &Group, keys: &BTreeSet<&AlertKey>) {
         let Some(sender) = self.senders.get_mut(&group.source) else {
             return;
         };
@@ -126,7 +126,7 @@ impl State {
     }
 
     /// The message of a cause lists the alerts that are unknown, so it changes with them.
-    pub(super) fn update_causes(&mut self, context: &mut Context<'_>, changed: &[GroupId]) {
+    pub(crate) fn update_causes(&mut self, context: &mut Context<'_>, changed: &[GroupId]) {
         if changed.is_empty() {
             return;
         }
@@ -147,7 +147,7 @@ impl State {
 
     /// Applies what a Watchdog alert says about other alerts. Any that arrives may also settle one
     /// that was lost.
-    pub(super) fn apply_report(
+    pub(crate) fn apply_report(
         &mut self,
         context: &mut Context<'_>,
         source: &str,
@@ -162,12 +162,12 @@ impl State {
                 .is_some_and(|(id, report)| report.lines.contains_key(id))
         };
         let ids = self.groups_with(source, |alert| alert.doubt().is_some() || is_listed(alert));
-        self.judge(context, &ids, |alert, doubts| {
+        self.judge(context, &ids, |alert, transitions| {
             // The Watchdog alert of one Prometheus says nothing about the alerts of another.
             if let Some(report) = report
                 && heartbeat.covers(alert)
             {
-                read_report(alert, report, doubts, at);
+                read_report(alert, report, transitions, at);
             }
         });
     }
@@ -181,16 +181,16 @@ impl State {
     ) {
         let at = context.at;
         let ids = self.groups_with(source, |_| self.knows_unknown);
-        self.judge(context, &ids, |alert, doubts| {
+        self.judge(context, &ids, |alert, transitions| {
             if alert.doubt().is_none() {
-                doubts.raise(
+                transitions.raise(
                     alert,
                     Reason::SenderSilent,
                     since.max(alert.received_at),
                     at,
                 );
             }
-            doubts.show(alert);
+            transitions.show(alert);
         });
     }
 
@@ -202,27 +202,32 @@ impl State {
                 .is_some_and(|doubt| doubt.reason == Reason::SenderSilent)
         };
         let ids = self.groups_with(source, is_affected);
-        self.judge(context, &ids, |alert, doubts| {
+        self.judge(context, &ids, |alert, transitions| {
             if is_affected(alert) {
-                doubts.clear(alert);
+                transitions.clear(alert);
             }
         });
     }
 
     /// A person closes the unknown alerts of a group.
-    pub(super) fn remove_unknown(&mut self, context: &mut Context<'_>, id: &GroupId) {
+    pub(crate) fn remove_unknown(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let at = context.at;
-        self.judge(context, std::slice::from_ref(id), |alert, doubts| {
+        self.judge(context, std::slice::from_ref(id), |alert, transitions| {
             if alert.is_unknown() {
                 alert.certainty_mut().by_person = true;
-                doubts.end(alert, (Ending::Removed, at), "a person has closed it", at);
+                transitions.end(alert, (Ending::Removed, at), "a person has closed it", at);
             }
         });
     }
 }
 
 /// Applies the line of a Watchdog alert about an alert, or that there is none.
-fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubts, at: Timestamp) {
+fn read_report(
+    alert: &mut TrackedAlert,
+    report: &Report<'_>,
+    transitions: &mut Transitions,
+    at: Timestamp,
+) {
     let Some(line) = alert.evidence_id().map(|id| report.lines.get(id).copied()) else {
         return;
     };
@@ -241,7 +246,7 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
                 .is_some_and(|doubt| doubt.reason == Reason::NoData)
         {
             alert.certainty_mut().reported = report.evaluated;
-            doubts.clear(alert);
+            transitions.clear(alert);
         }
         return;
     };
@@ -256,7 +261,7 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
                 .retain(|started| *started != report.started);
             certainty.reported_by.insert(0, report.started);
             certainty.reported_by.truncate(MAX_REPORTERS);
-            return doubts.no_data(alert, line, at);
+            return transitions.no_data(alert, line, at);
         }
         Finding::Healthy => (
             Ending::Recovered,
@@ -272,7 +277,7 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
         ),
     };
     alert.certainty_mut().reported = line.evaluated;
-    doubts.end(alert, (ending, line.evaluated), why, at);
+    transitions.end(alert, (ending, line.evaluated), why, at);
 }
 
 /// Whether the Prometheus of a report has an alert that it does not list. One that never knew the
@@ -298,7 +303,7 @@ fn review(
     alert: &mut TrackedAlert,
     heartbeats: &Heartbeats,
     asks_prometheus: bool,
-    doubts: &mut Doubts,
+    transitions: &mut Transitions,
     at: Timestamp,
 ) {
     let Some(doubt) = alert.doubt() else { return };
@@ -312,7 +317,7 @@ fn review(
         })
         .end()
     {
-        return doubts.end(alert, end, why, at);
+        return transitions.end(alert, end, why, at);
     }
     // Only Prometheus knows whether data is still missing: Alertmanager does not say that it is
     // back. A pending alert has data.
@@ -321,7 +326,7 @@ fn review(
         .is_some_and(|scraped| scraped.answer == Scrape::Pending);
     if doubt.reason != Reason::NoData && !is_pending && at.since(doubt.noticed_at) >= UNKNOWN_AFTER
     {
-        doubts.show(alert);
+        transitions.show(alert);
     }
 }
 
@@ -332,11 +337,11 @@ impl Group {
         &mut self,
         context: &mut Context<'_>,
         id: &GroupId,
-        doubts: &Doubts,
+        transitions: &Transitions,
         heartbeats: &Heartbeats,
     ) {
-        doubts.record(context, id, self);
-        if doubts.ended().next().is_some()
+        transitions.record(context, id, self);
+        if transitions.ended().next().is_some()
             && self.firing().next().is_none()
             && self.truncated_alerts == 0
         {
