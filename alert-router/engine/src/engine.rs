@@ -178,8 +178,8 @@ impl Engine {
 
     /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that
     /// its sender tries again, and apply [`Event::TableFull`] unless [`Engine::is_full`].
-    pub fn has_room(&self, source: &str, webhook: &Webhook) -> bool {
-        self.state.has_room(source, webhook, &self.policy)
+    pub fn has_room(&self, sender: &str, webhook: &Webhook) -> bool {
+        self.state.has_room(sender, webhook, &self.policy)
     }
 
     /// Whether [`Event::TableFull`] was applied and there has been no room since.
@@ -245,10 +245,10 @@ impl Engine {
     }
 
     /// Whether this project's Watchdog alert is expected of a sender, and only others arrive.
-    pub fn lacks_rules(&self, source: &str) -> bool {
+    pub fn lacks_rules(&self, sender: &str) -> bool {
         self.state
             .senders
-            .get(source)
+            .get(sender)
             .is_some_and(|sender| sender.without_rules_since.is_some())
     }
 
@@ -434,12 +434,12 @@ impl Engine {
     }
 
     /// The groups of a sender that fire.
-    pub fn reported_groups(&self, source: &str) -> Vec<ReportedGroup> {
+    pub fn reported_groups(&self, sender: &str) -> Vec<ReportedGroup> {
         let groups = self
             .state
             .groups
             .iter()
-            .filter(|(_, group)| group.open && group.source == source);
+            .filter(|(_, group)| group.open && group.sender == sender);
         let reported = |(id, group): (&GroupId, &Group)| ReportedGroup {
             id: id.clone(),
             alerts: group.firing().map(|alert| alert.key.clone()).collect(),
@@ -449,12 +449,12 @@ impl Engine {
     }
 
     /// The firing alerts of a sender, with what [`Engine::reported_groups`] does not say.
-    pub fn reported_alerts(&self, source: &str) -> Vec<ReportedAlert> {
+    pub fn reported_alerts(&self, sender: &str) -> Vec<ReportedAlert> {
         let groups = self
             .state
             .groups
             .values()
-            .filter(|group| group.open && group.source == source);
+            .filter(|group| group.open && group.sender == sender);
         let reported = |(group, alert): (&Group, &TrackedAlert)| ReportedAlert {
             key: alert.key.clone(),
             starts_at: alert.senders_start(),
@@ -480,25 +480,30 @@ impl Engine {
 
     /// Whether a webhook of a sender about this alert would be ignored, because the alert has ended
     /// here.
-    pub fn has_ended(&self, source: &str, alert: &Alert) -> bool {
+    pub fn has_ended(&self, sender: &str, alert: &Alert) -> bool {
         self.state
             .senders
-            .get(source)
+            .get(sender)
             .is_some_and(|sender| sender.ended.is_over(alert))
     }
 
     /// Whether an alert of a sender ended behind a silence. Alertmanager then sends no webhook
     /// about its return, because it believes that the router still has it.
-    pub fn ended_unsent(&self, source: &str, alert: &Alert) -> bool {
+    pub fn ended_unsent(&self, sender: &str, alert: &Alert) -> bool {
         self.state
             .senders
-            .get(source)
+            .get(sender)
             .is_some_and(|sender| sender.ended.was_suppressed(&alert.fingerprint))
     }
 
     /// When the Watchdog alert of a sender last arrived.
-    pub fn last_watchdog_at(&self, source: &str) -> Option<Timestamp> {
-        self.state.senders.get(source)?.watchdogs.last().copied()
+    pub fn last_watchdog_at(&self, sender: &str) -> Option<Timestamp> {
+        self.state
+            .senders
+            .get(sender)?
+            .watchdog_arrivals
+            .last()
+            .copied()
     }
 
     /// How many alerts are unknown.
@@ -522,10 +527,10 @@ impl Engine {
     }
 
     /// The receivers of a sender that send to this router, as its webhooks call them.
-    pub fn receivers(&self, source: &str) -> Vec<String> {
+    pub fn receivers(&self, sender: &str) -> Vec<String> {
         self.state
             .senders
-            .get(source)
+            .get(sender)
             .map(|sender| sender.receivers.clone())
             .unwrap_or_default()
     }

@@ -23,13 +23,13 @@ pub struct Preview {
     pub mail: MailMessage,
 }
 
-/// Renders the first message about `webhook`, as if it had been received from `source` and sent at
+/// Renders the first message about `webhook`, as if it had been received from `sender` and sent at
 /// `now`. A webhook whose alerts are all resolved is shown as the end of what they were while they
 /// fired.
 ///
 /// `None` if no message would be sent, because there is no alert or only a watchdog.
-pub fn preview(webhook: &Webhook, source: &str, now: Timestamp) -> Option<Preview> {
-    let mut preview = PreviewEngine::new(source, now);
+pub fn preview(webhook: &Webhook, sender: &str, now: Timestamp) -> Option<Preview> {
+    let mut preview = PreviewEngine::new(sender, now);
     if webhook
         .alerts
         .iter()
@@ -64,12 +64,12 @@ fn firing(webhook: &Webhook) -> Webhook {
 struct PreviewEngine<'a> {
     engine: Engine,
     target: TargetName,
-    source: &'a str,
+    sender: &'a str,
     now: Timestamp,
 }
 
 impl<'a> PreviewEngine<'a> {
-    fn new(source: &'a str, now: Timestamp) -> Self {
+    fn new(sender: &'a str, now: Timestamp) -> Self {
         let target = TargetName("preview".to_owned());
         let targets = BTreeMap::from([(target.clone(), Target::default())]);
         let mut engine = Engine::new(Policy {
@@ -81,7 +81,7 @@ impl<'a> PreviewEngine<'a> {
         Self {
             engine,
             target,
-            source,
+            sender,
             now,
         }
     }
@@ -89,7 +89,7 @@ impl<'a> PreviewEngine<'a> {
     fn receive(&mut self, webhook: Webhook) {
         let delivery = DeliveryId("preview".to_owned());
         let event = Event::Received {
-            source: self.source.to_owned(),
+            source: self.sender.to_owned(),
             delivery,
             webhook: Box::new(webhook),
         };

@@ -49,8 +49,8 @@ impl State {
             return Some(Timestamp::default());
         }
         let senders = self.senders.iter().filter(|(_, sender)| !sender.silent);
-        let silences = senders
-            .flat_map(|(name, sender)| sender.silence_timeouts(name, policy, self.started_at));
+        let timeouts =
+            senders.flat_map(|(name, sender)| sender.timeouts(name, policy, self.started_at));
         let first_expiry = |groups: &BTreeSet<(Timestamp, GroupId)>, timeout| {
             groups
                 .iter()
@@ -65,7 +65,7 @@ impl State {
             self.maintenance.values().min().copied(),
             self.own_repeats(policy).map(|(_, due)| due).min(),
         ];
-        silences
+        timeouts
             .map(|timeout| timeout.expires_at)
             .chain(groups.into_iter().flatten())
             .min()
@@ -131,8 +131,8 @@ impl State {
                 group.last_webhook_at = at;
                 return;
             }
-            let silence = duration(at.since(group.last_webhook_at));
-            let reason = format!("no webhook has mentioned it for {silence}");
+            let without_webhook = duration(at.since(group.last_webhook_at));
+            let reason = format!("no webhook has mentioned it for {without_webhook}");
             context
                 .log
                 .record(DecisionKind::Forgotten, reason)
@@ -144,7 +144,7 @@ impl State {
             group.record_state_change(at);
             group.add_to_timeline(
                 at,
-                &format!("no news for {silence}"),
+                &format!("no news for {without_webhook}"),
                 policy.bounds.timeline,
             );
         });
@@ -205,15 +205,15 @@ impl State {
         for sender in self.senders.values_mut() {
             shift(&mut sender.last_webhook_at);
             sender
-                .watchdogs
+                .watchdog_arrivals
                 .iter_mut()
                 .chain(&mut sender.without_rules_since)
                 .chain(sender.gaps.iter_mut().flatten())
                 .for_each(shift);
             sender
-                .heartbeats
+                .watchdog_alerts
                 .iter_mut()
-                .for_each(|heartbeat| heartbeat.shift(by_ms));
+                .for_each(|watchdog| watchdog.shift(by_ms));
         }
         self.outage
             .iter_mut()

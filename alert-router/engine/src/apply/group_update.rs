@@ -249,10 +249,10 @@ impl GroupUpdate<'_, '_> {
             group.subject = describe::subject(group);
         }
         group.last_webhook_at = self.context.at;
-        if changes.alert_state() || changes.texts || group.source.is_empty() {
+        if changes.alert_state() || changes.texts || group.sender.is_empty() {
             group.delivery = self.received.delivery.clone();
         }
-        self.received.source.clone_into(&mut group.source);
+        self.received.sender.clone_into(&mut group.sender);
         group.receiver.clone_from(&webhook.receiver);
         group.labels.clone_from(&webhook.group_labels);
         // A webhook that was made from Alertmanager's API has none.

@@ -25,7 +25,7 @@ const END_WAIT: Duration = Duration::from_secs(90);
 const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
 /// An alert that no webhook has mentioned for this long may have ended while it was silenced, which
 /// Alertmanager does not report. It repeats a firing alert every four hours.
-const MAX_SILENCE: Duration = Duration::from_secs(5 * 3600);
+const MAX_WITHOUT_WEBHOOK: Duration = Duration::from_secs(5 * 3600);
 /// A critical alert that begins so much later than its cause is news: nobody reads the old message
 /// again.
 const LATER: Duration = Duration::from_secs(15 * 60);
@@ -293,8 +293,8 @@ impl State {
         let Some(group) = self.groups.get(&source.group) else {
             return false;
         };
-        let is_recent =
-            context.at.since(group.last_webhook_at) < MAX_SILENCE || group.is_about_partner();
+        let is_recent = context.at.since(group.last_webhook_at) < MAX_WITHOUT_WEBHOOK
+            || group.is_about_partner();
         if !self.inhibitions.is_absent(source)
             && (is_recent || self.inhibitions.is_in_doubt_under(alert, source))
         {
@@ -307,7 +307,7 @@ impl State {
         let is_watched = |source: &TrackedAlert| {
             source.was_listed
                 || (source.evidence_id().is_some()
-                    && self.heartbeats(context, &group.source).show_rules())
+                    && self.watchdogs(context, &group.sender).show_rules())
         };
         group
             .suppression

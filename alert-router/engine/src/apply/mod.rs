@@ -35,7 +35,7 @@ use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
 use crate::names::{DeliveryId, TargetName};
 use crate::policy::{Fallback, Policy};
-use crate::state::{Group, OWN_SOURCE, SenderState, State, TargetState};
+use crate::state::{Group, OWN_SENDER, SenderState, State, TargetState};
 use crate::time::Timestamp;
 use crate::webhook::{Labels, Webhook};
 
@@ -52,7 +52,7 @@ pub(crate) struct Context<'a> {
 /// A received webhook.
 pub(crate) struct ReceivedWebhook<'a> {
     /// The name of the sender.
-    pub(crate) source: &'a str,
+    pub(crate) sender: &'a str,
     pub(crate) delivery: &'a DeliveryId,
     pub(crate) webhook: &'a Webhook,
     /// The sender has not sent it: it is what its API says.
@@ -85,7 +85,7 @@ pub(crate) fn apply(
             state.receive(
                 context,
                 &ReceivedWebhook {
-                    source,
+                    sender: source,
                     delivery,
                     webhook,
                     is_inferred: false,
@@ -195,7 +195,7 @@ impl Group {
         self.reminder_interval = None;
         self.quiet_hours = None;
         for labels in alert_labels {
-            let routes = if self.source == OWN_SOURCE {
+            let routes = if self.sender == OWN_SENDER {
                 vec![own_alerts::route(labels, policy)]
             } else {
                 policy.matching_routes(labels)

@@ -153,7 +153,7 @@ impl State {
                 &id,
             );
         }
-        if let Some(sender) = self.senders.get_mut(received.source) {
+        if let Some(sender) = self.senders.get_mut(received.sender) {
             moved
                 .values()
                 .flat_map(|sent| &sent.copies)
@@ -169,7 +169,7 @@ impl State {
         alerts: &[&'w Alert],
     ) -> BTreeMap<AlertRef, Sent<'w>> {
         let similar = self.index.similar(
-            received.source,
+            received.sender,
             &received.webhook.receiver,
             &received.webhook.group_labels,
         );

@@ -159,7 +159,7 @@ impl State {
             .target_states
             .get_mut(target)
             .is_some_and(|state| state.record_success(context.at));
-        let is_heard = notification.announces() && context.policy.is_shared(target);
+        let is_heard = notification.announces() && context.policy.is_audible(target);
         for notified in &notification.groups {
             let reason = format!(
                 "attempt {}: {}",
@@ -371,7 +371,7 @@ impl Group {
         let mut heard = self
             .delivery_states
             .iter()
-            .filter(|(name, _)| policy.is_shared(name));
+            .filter(|(name, _)| policy.is_audible(name));
         if !heard.any(|(_, delivery)| delivery.announced_revision >= refused.revision) {
             self.fallbacks.clear();
         }

@@ -11,7 +11,7 @@ use crate::ending::Ending;
 use crate::fault::{Fault, Part};
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
-use crate::state::{Group, OWN_SOURCE, State, TrackedAlert};
+use crate::state::{Group, OWN_SENDER, State, TrackedAlert};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Status, Webhook};
@@ -178,7 +178,7 @@ impl State {
             ..Webhook::default()
         };
         let received = ReceivedWebhook {
-            source: OWN_SOURCE,
+            sender: OWN_SENDER,
             delivery: &DeliveryId::default(),
             webhook: &webhook,
             is_inferred: false,
@@ -192,7 +192,7 @@ impl State {
 
     /// The group of the own alerts with this label `about`.
     pub(super) fn own_group(&self, about: &str) -> Option<(&GroupId, &Group)> {
-        self.group_or_alias(&GroupId(hash([OWN_SOURCE, "", about])))
+        self.group_or_alias(&GroupId(hash([OWN_SENDER, "", about])))
     }
 
     /// The groups of critical own alerts, each with the time at which it is repeated.
@@ -231,7 +231,7 @@ impl State {
                 .and_then(Group::silent_sender)
                 .map(str::to_owned)
             {
-                self.describe_silence(context, &sender);
+                self.describe_sender_down(context, &sender);
             }
         }
     }
@@ -339,24 +339,24 @@ impl State {
     pub(crate) fn unreadable(
         &mut self,
         context: &mut Context<'_>,
-        source: &str,
+        sender: &str,
         id: &DeliveryId,
         reason: &str,
     ) {
         context.log.record(
             DecisionKind::Unreadable,
-            format!("delivery {id} from {source}: {reason}"),
+            format!("delivery {id} from {sender}: {reason}"),
         );
         self.receive_own_alert(
             context,
-            &webhooks_unreadable(source, reason),
+            &webhooks_unreadable(sender, reason),
             Status::Firing,
         );
     }
 
     /// Ends the alert about unreadable webhooks of a sender.
-    pub(super) fn end_unreadable(&mut self, context: &mut Context<'_>, source: &str) {
-        self.receive_own_alert(context, &webhooks_unreadable(source, ""), Status::Resolved);
+    pub(super) fn end_unreadable(&mut self, context: &mut Context<'_>, sender: &str) {
+        self.receive_own_alert(context, &webhooks_unreadable(sender, ""), Status::Resolved);
     }
 
     /// Reports that a target was stopped.

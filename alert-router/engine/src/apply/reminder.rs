@@ -9,7 +9,7 @@ use crate::event::Suppression;
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
 use crate::state::group::Refused;
-use crate::state::{Group, OWN_SOURCE, TrackedAlert};
+use crate::state::{Group, OWN_SENDER, TrackedAlert};
 use crate::text::duration;
 use crate::time::Timestamp;
 
@@ -39,7 +39,7 @@ impl Group {
         };
         let still_reported = self
             .uninhibited()
-            .any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
+            .any(|alert| !alert.absent && (self.sender == OWN_SENDER || !is_dropped(alert)));
         let severity = self.severity();
         // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
         if !self.open || !still_reported || severity == Severity::Info || self.is_quiet(at) {
@@ -139,8 +139,9 @@ impl Group {
         if !self.open || self.severity() < Severity::Critical || !is_unheard {
             return;
         }
-        if let Some(Suppression::Silenced(until)) =
-            self.suppression.filter(|silence| silence.lasts(context.at))
+        if let Some(Suppression::Silenced(until)) = self
+            .suppression
+            .filter(|suppression| suppression.lasts(context.at))
         {
             self.refused = Some(Refused {
                 retry_at: until,

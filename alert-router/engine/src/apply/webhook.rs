@@ -11,7 +11,7 @@ use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId, hash};
 use crate::policy::{Policy, Severity};
 use crate::state::tracked_alert::alert_key;
-use crate::state::{Group, OWN_SOURCE, State};
+use crate::state::{Group, OWN_SENDER, State};
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
@@ -31,7 +31,7 @@ const MAX_ALIASES: usize = 1024;
 impl State {
     /// Processes a webhook.
     pub(crate) fn receive(&mut self, context: &mut Context<'_>, received: &ReceivedWebhook<'_>) {
-        self.update_sender(context, received.source);
+        self.update_sender(context, received.sender);
         let is_named = |alert: &Alert, name| {
             alert
                 .labels
@@ -44,7 +44,7 @@ impl State {
             .iter()
             .partition(|alert| is_named(alert, WATCHDOG));
         for watchdog in &watchdogs {
-            self.read_watchdog(context, received.source, watchdog);
+            self.read_watchdog(context, received.sender, watchdog);
         }
         let firing: Vec<&Alert> = watchdogs
             .iter()
@@ -52,10 +52,10 @@ impl State {
             .filter(|alert| alert.status == Status::Firing)
             .collect();
         if !firing.is_empty() {
-            self.record_watchdog(context, received.source);
-            self.check_rules(context, received.source, &firing);
+            self.record_watchdog_arrival(context, received.sender);
+            self.check_rules(context, received.sender, &firing);
         }
-        self.end_silence(context, received.source);
+        self.end_sender_down(context, received.sender);
         self.record_receiver(received);
         alerts.retain(|alert| !is_named(alert, INFO_INHIBITOR));
         let has_dropped = self.drop_by_routes(context, received, &mut alerts);
@@ -78,7 +78,7 @@ impl State {
         alerts: &mut Vec<&Alert>,
     ) -> bool {
         let policy = context.policy;
-        if received.source == OWN_SOURCE || !alerts.iter().any(|alert| policy.drops(&alert.labels))
+        if received.sender == OWN_SENDER || !alerts.iter().any(|alert| policy.drops(&alert.labels))
         {
             return false;
         }
@@ -125,7 +125,7 @@ impl State {
     ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
         let readings = if self.knows_unknown {
-            self.read(context, received.source, alerts, id)
+            self.read(context, received.sender, alerts, id)
         } else {
             Vec::new()
         };
@@ -159,18 +159,18 @@ impl State {
     fn read<'a>(
         &mut self,
         context: &Context<'_>,
-        source: &str,
+        sender: &str,
         alerts: &[&'a Alert],
         id: &GroupId,
     ) -> Vec<Reading<'a>> {
-        let heartbeats = self.heartbeats(context, source);
-        let reader = Reader::new(self, id, &heartbeats, context.at);
-        let ended = self.senders.get(source).map(|sender| &sender.ended);
+        let watchdogs = self.watchdogs(context, sender);
+        let reader = Reader::new(self, id, &watchdogs, context.at);
+        let ended = self.senders.get(sender).map(|sender| &sender.ended);
         let readings: Vec<Reading<'a>> = alerts
             .iter()
             .filter_map(|alert| reader.read(alert, ended))
             .collect();
-        if let Some(sender) = self.senders.get_mut(source) {
+        if let Some(sender) = self.senders.get_mut(sender) {
             let firing = readings
                 .iter()
                 .filter(|reading| reading.merged.status == Status::Firing);
@@ -239,10 +239,10 @@ impl State {
     }
 
     /// Whether the group of a webhook is known, or there is room for a new one.
-    pub(crate) fn has_room(&self, source: &str, webhook: &Webhook, policy: &Policy) -> bool {
+    pub(crate) fn has_room(&self, sender: &str, webhook: &Webhook, policy: &Policy) -> bool {
         self.has_room_for_group(policy)
             || self
-                .known_group(source, webhook, &webhook.alerts.iter().collect::<Vec<_>>())
+                .known_group(sender, webhook, &webhook.alerts.iter().collect::<Vec<_>>())
                 .is_some()
     }
 
@@ -254,8 +254,8 @@ impl State {
         received: &ReceivedWebhook<'_>,
         alerts: &[&Alert],
     ) -> GroupId {
-        let id = group_id(received.source, received.webhook);
-        let Some(known) = self.known_group(received.source, received.webhook, alerts) else {
+        let id = group_id(received.sender, received.webhook);
+        let Some(known) = self.known_group(received.sender, received.webhook, alerts) else {
             return id;
         };
         if id != known && !self.aliases.contains_key(&id) {
@@ -277,8 +277,8 @@ impl State {
 
     /// The known group that a webhook is about: the one with its group key, or an open one with the
     /// same labels and a common alert.
-    fn known_group(&self, source: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
-        let id = group_id(source, webhook);
+    fn known_group(&self, sender: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
+        let id = group_id(sender, webhook);
         let by_key = self.group_or_alias(&id);
         if let Some((id, group)) = by_key
             && group.open
@@ -294,7 +294,7 @@ impl State {
         };
         let same_labels = self
             .index
-            .with_labels(source, &webhook.receiver, &webhook.group_labels);
+            .with_labels(sender, &webhook.receiver, &webhook.group_labels);
         let is_same = |id: &&GroupId| {
             self.groups
                 .get(id)
@@ -306,36 +306,36 @@ impl State {
 
     fn record_receiver(&mut self, received: &ReceivedWebhook<'_>) {
         let is_sent = !received.webhook.group_key.starts_with(FROM_API);
-        if is_sent && let Some(sender) = self.senders.get_mut(received.source) {
+        if is_sent && let Some(sender) = self.senders.get_mut(received.sender) {
             sender.record_receiver(&received.webhook.receiver);
         }
     }
 
     /// Records whether the Prometheus of a Watchdog alert runs, and applies what that says about
     /// other alerts.
-    fn read_watchdog(&mut self, context: &mut Context<'_>, source: &str, watchdog: &Alert) {
-        let Some(sender) = self.senders.get_mut(source) else {
+    fn read_watchdog(&mut self, context: &mut Context<'_>, sender: &str, watchdog: &Alert) {
+        let Some(state) = self.senders.get_mut(sender) else {
             return;
         };
         let report = Report::of(watchdog);
-        if let Some(heartbeat) =
-            sender.record_heartbeat(watchdog, report.as_ref(), context.policy, context.at)
+        if let Some(watchdog) =
+            state.record_watchdog(watchdog, report.as_ref(), context.policy, context.at)
         {
-            self.apply_report(context, source, &heartbeat, report.as_ref());
+            self.apply_report(context, sender, &watchdog, report.as_ref());
         }
     }
 
-    fn record_watchdog(&mut self, context: &mut Context<'_>, source: &str) {
+    fn record_watchdog_arrival(&mut self, context: &mut Context<'_>, sender: &str) {
         context.log.record(
             DecisionKind::Heartbeat,
-            format!("the Watchdog alert of {source} arrived"),
+            format!("the Watchdog alert of {sender} arrived"),
         );
-        if let Some(sender) = self.senders.get_mut(source) {
-            sender.record_watchdog(context.at, context.policy);
+        if let Some(sender) = self.senders.get_mut(sender) {
+            sender.record_watchdog_arrival(context.at, context.policy);
         }
     }
 }
 
-fn group_id(source: &str, webhook: &Webhook) -> GroupId {
-    GroupId(hash([source, &webhook.receiver, &webhook.group_key]))
+fn group_id(sender: &str, webhook: &Webhook) -> GroupId {
+    GroupId(hash([sender, &webhook.receiver, &webhook.group_key]))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::labels::affected_object;
 use crate::names::GroupId;
-use crate::state::{Group, OWN_SOURCE, State, TrackedAlert};
+use crate::state::{Group, OWN_SENDER, State, TrackedAlert};
 
 /// The beginning of the label `about` of the alert about a silent sender.
 pub(crate) const SILENT: &str = "silent/";
@@ -45,7 +45,7 @@ impl<'a> Causes<'a> {
     }
 
     fn add(&mut self, id: &'a GroupId, group: &'a Group, alert: &'a TrackedAlert) {
-        if group.source == OWN_SOURCE {
+        if group.sender == OWN_SENDER {
             let sender = alert
                 .labels
                 .get("about")
@@ -60,7 +60,7 @@ impl<'a> Causes<'a> {
         {
             let known = self
                 .by_host
-                .entry((&group.source, host))
+                .entry((&group.sender, host))
                 .or_insert((rank, id));
             *known = (*known).min((rank, id));
         }
@@ -89,10 +89,10 @@ impl<'a> Causes<'a> {
         let of_host = |alert: &TrackedAlert| {
             let host = affected_object::host(&alert.labels)?;
             self.by_host
-                .get(&(group.source.as_str(), host))
+                .get(&(group.sender.as_str(), host))
                 .map(|(_, cause)| *cause)
         };
-        let of_sender = self.by_sender.get(group.source.as_str()).copied();
+        let of_sender = self.by_sender.get(group.sender.as_str()).copied();
         of_sender
             .or_else(|| alerts.find_map(of_host))
             .filter(|cause| *cause != id)
@@ -107,5 +107,5 @@ pub(crate) fn may_be_cause(group: &Group) -> bool {
             .get("alertname")
             .is_some_and(|name| CAUSES.contains(&name))
     };
-    group.open && (group.source == OWN_SOURCE || group.firing().any(is_cause))
+    group.open && (group.sender == OWN_SENDER || group.firing().any(is_cause))
 }

@@ -27,7 +27,7 @@ pub(crate) use tidy::MAX_TEXT;
 use crate::labels::affected_object::host;
 use crate::names::{AlertKey, hash_number};
 use crate::policy::Severity;
-use crate::state::heartbeat::REPLICA_LABELS;
+use crate::state::watchdog::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
 use crate::text::cut;
 use crate::time::Timestamp;

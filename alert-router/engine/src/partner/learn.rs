@@ -55,7 +55,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
     for target in policy
         .targets
         .keys()
-        .filter(|target| policy.is_shared(target))
+        .filter(|target| policy.is_audible(target))
     {
         for candidate in plan::candidates(state, policy, target, Timestamp(i64::MAX)) {
             let found = told(view, policy, target, &candidate);

@@ -115,7 +115,7 @@ pub(super) fn group_key(id: &GroupId, group: &Group) -> String {
     if group.labels.is_empty() {
         id.0.clone()
     } else {
-        hash([&*group.source, &group.receiver].into_iter().chain(labels))
+        hash([&*group.sender, &group.receiver].into_iter().chain(labels))
     }
 }
 
@@ -143,7 +143,7 @@ pub(crate) fn report(
         targets: state
             .target_states
             .iter()
-            .filter(|(name, _)| policy.is_shared(name))
+            .filter(|(name, _)| policy.is_audible(name))
             .map(target)
             .collect(),
         knowledge: if with_knowledge {
@@ -164,7 +164,7 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
         let targets = state
             .target_states
             .iter()
-            .filter(|(name, _)| policy.is_shared(name));
+            .filter(|(name, _)| policy.is_audible(name));
         let targets = targets
             .filter_map(|(name, _)| Some((name.clone(), delivery(state, policy, group, name)?)));
 

@@ -10,7 +10,7 @@ use crate::notification::Kind;
 use crate::plan::{self, Candidate, Next};
 use crate::policy::{ABOUT_PARTNER, Policy, Severity};
 use crate::state::certainty::Reason;
-use crate::state::heartbeat::SHARED_END_WAIT;
+use crate::state::watchdog::SHARED_END_WAIT;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -39,7 +39,7 @@ pub(crate) fn next(
     (target, now, max_single): (&TargetName, Timestamp, usize),
     view: Option<&PartnerView>,
 ) -> Next {
-    if !policy.is_pair() || !policy.is_shared(target) {
+    if !policy.is_pair() || !policy.is_audible(target) {
         return plan::next(state, policy, target, now, max_single);
     }
     let Some(view) = view else { return Next::Idle };
@@ -199,7 +199,7 @@ struct Turn {
 impl Turn {
     /// `None` if only this router sends to the target.
     fn at(target: &TargetName, state: &State, policy: &Policy, view: &PartnerView) -> Option<Turn> {
-        if !policy.is_pair() || !policy.is_shared(target) {
+        if !policy.is_pair() || !policy.is_audible(target) {
             return None;
         }
         let theirs = match &view.targets {

@@ -27,7 +27,7 @@ pub(crate) fn pending_or_fallback(
         _ => {}
     }
     let is_regular =
-        |other: &&TargetName| !group.fallbacks.contains_key(other) && policy.is_shared(other);
+        |other: &&TargetName| !group.fallbacks.contains_key(other) && policy.is_audible(other);
     let mut unaccepted: Option<Unaccepted> = None;
     for other in group.delivery_states.keys().filter(is_regular) {
         let other_state = target_states.get(other)?;

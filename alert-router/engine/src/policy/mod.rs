@@ -83,7 +83,7 @@ impl Policy {
             .is_some_and(|partner| partner.role != PartnerRole::Witness)
     }
 
-    /// The senders whose silence is reported even if they have never sent anything.
+    /// The senders that are reported as silent even if they have never sent anything.
     pub fn expected_senders(&self) -> impl Iterator<Item = &String> {
         let is_awaited =
             |name: &&String| self.awaits_watchdog(name) && !self.silent_after.contains_key(*name);
@@ -109,8 +109,9 @@ impl Policy {
             .is_some_and(|partner| partner.role == PartnerRole::Standby)
     }
 
-    /// Whether a partner's target of this name is the same. A silent one is a page of each router.
-    pub(crate) fn is_shared(&self, target: &TargetName) -> bool {
+    /// Whether a person hears the messages of a target. Only then is a partner's target of this
+    /// name the same: a silent one is a page of each router.
+    pub(crate) fn is_audible(&self, target: &TargetName) -> bool {
         self.targets
             .get(target)
             .is_some_and(|target| !target.silent)

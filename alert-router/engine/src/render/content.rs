@@ -296,7 +296,7 @@ fn footer(group: &Group, notification: &Notification) -> String {
         .first()
         .map_or("", |notified| &notified.group.0);
     let parts = [
-        clean(&group.source),
+        clean(&group.sender),
         id.chars().take(8).collect(),
         clean(&group.delivery.0),
     ];

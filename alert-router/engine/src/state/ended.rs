@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::TrackedAlert;
 use super::certainty::Ending;
-use super::heartbeat::is_outdated;
+use super::watchdog::is_outdated;
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Status};

@@ -6,14 +6,14 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::{Error, Value, from_value, json};
 
-use super::{Group, OWN_SOURCE, SenderState, State, TargetState};
+use super::{Group, OWN_SENDER, SenderState, State, TargetState};
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::Notification;
 use crate::policy::Capabilities;
 use crate::time::Timestamp;
 
-/// The source of the router's own alerts in this format.
-const OLD_OWN_SOURCE: &str = "gjallarhorn";
+/// The sender of the router's own alerts in this format.
+const OLD_OWN_SENDER: &str = "gjallarhorn";
 
 /// Names of format 1, each with the current one.
 type Names = &'static [(&'static str, &'static str)];
@@ -138,7 +138,7 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     for (id, OldGroup(mut group)) in old.groups {
         // The group keeps its id, by which the ledger knows it.
         if let Some((_, current)) = own_ids(&group).filter(|(old, _)| *old == id) {
-            OWN_SOURCE.clone_into(&mut group.source);
+            OWN_SENDER.clone_into(&mut group.sender);
             state.aliases.insert(current, id.clone());
         }
         state.groups.insert(id, group);
@@ -162,12 +162,12 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
         },
     ) in old.sources
     {
-        let watchdogs = Vec::from_iter(watchdog);
+        let watchdog_arrivals = Vec::from_iter(watchdog);
         state.senders.insert(
             name,
             SenderState {
                 last_webhook_at: heard,
-                watchdogs,
+                watchdog_arrivals,
                 silent,
                 ..SenderState::default()
             },
@@ -184,8 +184,8 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
 pub(crate) fn own_ids(group: &Group) -> Option<(GroupId, GroupId)> {
     let about = group.alerts.first()?.labels.get("about")?;
     Some(
-        [OLD_OWN_SOURCE, OWN_SOURCE]
-            .map(|source| GroupId(hash([source, "", about])))
+        [OLD_OWN_SENDER, OWN_SENDER]
+            .map(|sender| GroupId(hash([sender, "", about])))
             .into(),
     )
 }

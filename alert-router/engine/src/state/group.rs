@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::firing::Firing;
-use super::{DeliveryState, OWN_SOURCE, TrackedAlert};
+use super::{DeliveryState, OWN_SENDER, TrackedAlert};
 use crate::ending::Ending;
 use crate::event::Suppression;
 use crate::learned::End;
@@ -20,7 +20,8 @@ use crate::webhook::Labels;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Group {
     /// The name of the sender.
-    pub(crate) source: String,
+    #[serde(rename = "source")]
+    pub(crate) sender: String,
     pub(crate) receiver: String,
     pub(crate) labels: Labels,
     pub(crate) external_url: String,
@@ -235,12 +236,12 @@ impl Group {
     /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and
     /// makes no sound.
     pub(crate) fn is_notice(&self) -> bool {
-        self.source == OWN_SOURCE && self.peak_severity == Severity::Info
+        self.sender == OWN_SENDER && self.peak_severity == Severity::Info
     }
 
     /// Whether the router has made its alerts itself.
     pub(crate) fn is_own(&self) -> bool {
-        self.source == OWN_SOURCE
+        self.sender == OWN_SENDER
     }
 
     /// Whether it says that the partner does not answer. Each router sends that by itself.

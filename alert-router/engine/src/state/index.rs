@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Group, OWN_SOURCE};
+use super::{Group, OWN_SENDER};
 use crate::labels::identity::may_change;
 use crate::names::{GroupId, TargetName, hash_number};
 use crate::time::Timestamp;
@@ -22,7 +22,7 @@ pub(crate) struct Index {
     pub(crate) finished: BTreeSet<(Timestamp, GroupId)>,
     /// Groups with alerts in doubt, by the time of their next review.
     pub(crate) reviews: BTreeSet<(Timestamp, GroupId)>,
-    /// All groups, by a hash of source, receiver and labels.
+    /// All groups, by a hash of sender, receiver and labels.
     pub(crate) by_labels: BTreeSet<(u64, GroupId)>,
     /// Open groups, by the same hash without the labels that change when a pod moves.
     by_lasting_labels: BTreeSet<(u64, GroupId)>,
@@ -69,7 +69,7 @@ impl Index {
         group: &Group,
         unsent: &[(TargetName, Timestamp)],
     ) -> bool {
-        if group.source == OWN_SOURCE {
+        if group.sender == OWN_SENDER {
             self.own_alerts.insert(id.clone());
         }
         self.reviews
@@ -82,18 +82,18 @@ impl Index {
                 .add(id, *ready_at);
         }
         self.by_labels.insert((
-            labels_hash(&group.source, &group.receiver, &group.labels),
+            labels_hash(&group.sender, &group.receiver, &group.labels),
             id.clone(),
         ));
         if group.open {
             self.by_lasting_labels.insert((
-                lasting_hash(&group.source, &group.receiver, &group.labels),
+                lasting_hash(&group.sender, &group.receiver, &group.labels),
                 id.clone(),
             ));
         }
         match (group.open, all_sent) {
             // The router's own alerts are not repeated, so they cannot become stale.
-            (true, _) if group.source == OWN_SOURCE => false,
+            (true, _) if group.sender == OWN_SENDER => false,
             (true, _) => self.firing.insert((group.last_webhook_at, id.clone())),
             (false, false) => self.closed_unsent.insert((closed_at(group), id.clone())),
             (false, true) => self.finished.insert((group.changed_at, id.clone())),
@@ -118,11 +118,11 @@ impl Index {
             self.reviews.remove(&(at, id.clone()));
         }
         self.by_labels.remove(&(
-            labels_hash(&group.source, &group.receiver, &group.labels),
+            labels_hash(&group.sender, &group.receiver, &group.labels),
             id.clone(),
         ));
         self.by_lasting_labels.remove(&(
-            lasting_hash(&group.source, &group.receiver, &group.labels),
+            lasting_hash(&group.sender, &group.receiver, &group.labels),
             id.clone(),
         ));
         self.firing.remove(&(group.last_webhook_at, id.clone()));
@@ -133,24 +133,24 @@ impl Index {
     /// The groups of a sender with this receiver and these labels.
     pub(crate) fn with_labels(
         &self,
-        source: &str,
+        sender: &str,
         receiver: &str,
         labels: &Labels,
     ) -> impl Iterator<Item = &GroupId> {
-        with_hash(&self.by_labels, labels_hash(source, receiver, labels))
+        with_hash(&self.by_labels, labels_hash(sender, receiver, labels))
     }
 
     /// The open groups whose labels differ from these at most in those that change when a pod
     /// moves.
     pub(crate) fn similar(
         &self,
-        source: &str,
+        sender: &str,
         receiver: &str,
         labels: &Labels,
     ) -> impl Iterator<Item = &GroupId> {
         with_hash(
             &self.by_lasting_labels,
-            lasting_hash(source, receiver, labels),
+            lasting_hash(sender, receiver, labels),
         )
     }
 }
@@ -166,17 +166,17 @@ fn closed_at(group: &Group) -> Timestamp {
     group.closed_at.unwrap_or(group.changed_at)
 }
 
-fn labels_hash(source: &str, receiver: &str, labels: &Labels) -> u64 {
+fn labels_hash(sender: &str, receiver: &str, labels: &Labels) -> u64 {
     let pairs = labels
         .iter()
         .flat_map(|(name, value)| [name.as_str(), value.as_str()]);
-    hash_number([source, receiver].into_iter().chain(pairs))
+    hash_number([sender, receiver].into_iter().chain(pairs))
 }
 
-fn lasting_hash(source: &str, receiver: &str, labels: &Labels) -> u64 {
+fn lasting_hash(sender: &str, receiver: &str, labels: &Labels) -> u64 {
     let lasting = labels.iter().filter(|(name, _)| !may_change(name));
     hash_number(
-        [source, receiver]
+        [sender, receiver]
             .into_iter()
             .chain(lasting.flat_map(|(name, value)| [name.as_str(), value.as_str()])),
     )

@@ -11,7 +11,6 @@ mod firing;
 pub(crate) mod format_1;
 pub(crate) mod group;
 mod groups;
-pub(crate) mod heartbeat;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
@@ -23,6 +22,7 @@ mod resolution;
 mod rules_by_name;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
+pub(crate) mod watchdog;
 pub(crate) mod watched;
 
 use std::collections::BTreeMap;
@@ -94,9 +94,9 @@ pub(crate) struct State {
     pub(crate) inhibitions: Inhibitions,
 }
 
-/// The source of the router's own alerts. No sender can have this name, because names contain no
+/// The sender of the router's own alerts. No sender can have this name, because names contain no
 /// space.
-pub(crate) const OWN_SOURCE: &str = "alert router";
+pub(crate) const OWN_SENDER: &str = "alert router";
 
 /// The state of a sender.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -104,12 +104,12 @@ pub(crate) struct SenderState {
     /// When its last webhook arrived, or since when one is expected.
     pub(crate) last_webhook_at: Timestamp,
     /// When its Watchdog alert arrived the last few times, the newest last.
-    #[serde(default)]
-    pub(crate) watchdogs: Vec<Timestamp>,
+    #[serde(default, rename = "watchdogs")]
+    pub(crate) watchdog_arrivals: Vec<Timestamp>,
     /// The last times in which its Watchdog alert was missing for too long: start and end.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) gaps: Vec<[Timestamp; 2]>,
-    /// There is an alert about its silence.
+    /// An alert says that it sends nothing.
     pub(crate) silent: bool,
     /// Since when only Watchdog alerts of other projects arrive, although this project's is
     /// expected.
@@ -119,15 +119,15 @@ pub(crate) struct SenderState {
     #[serde(default)]
     pub(crate) receivers: Vec<String>,
     /// Its Watchdog alerts, the one that arrived last at the end.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) heartbeats: Vec<heartbeat::Heartbeat>,
+    #[serde(default, rename = "heartbeats", skip_serializing_if = "Vec::is_empty")]
+    pub(crate) watchdog_alerts: Vec<watchdog::Watchdog>,
     #[serde(default, skip_serializing_if = "ended::EndedAlerts::is_empty")]
     pub(crate) ended: ended::EndedAlerts,
 }
 
 /// One timeout of a sender.
 #[derive(Clone, Copy)]
-pub(crate) struct SilenceTimeout {
+pub(crate) struct SenderTimeout {
     /// When the expected webhook or Watchdog alert last arrived.
     pub(crate) since: Timestamp,
     /// When the sender counts as silent.
@@ -136,14 +136,14 @@ pub(crate) struct SilenceTimeout {
 
 /// From so many arrivals the interval of a Watchdog alert is learned. For a frequent one, two are
 /// enough.
-const WATCHDOGS: usize = 4;
+const ARRIVALS: usize = 4;
 /// The interval until it is learned: the longest one that is common, that of the Helm chart
 /// kube-prometheus-stack.
 const USUAL_INTERVAL: Duration = Duration::from_secs(12 * 3600);
 /// So many intervals may pass without a Watchdog alert, unless the policy says how long.
 const MISSED: u32 = 3;
-/// A shorter silence may be a reboot of the sender.
-const SHORTEST_SILENCE: Duration = Duration::from_secs(600);
+/// A shorter gap may be a reboot of the sender.
+const SHORTEST_TIMEOUT: Duration = Duration::from_secs(600);
 
 impl SenderState {
     /// Remembers a receiver, unless there are many already.
@@ -157,18 +157,18 @@ impl SenderState {
     }
 
     /// The Watchdog alert has arrived.
-    pub(crate) fn record_watchdog(&mut self, at: Timestamp, policy: &Policy) {
+    pub(crate) fn record_watchdog_arrival(&mut self, at: Timestamp, policy: &Policy) {
         const MAX_GAPS: usize = 64;
         self.gaps.extend(self.open_gap(at, policy));
         self.gaps.drain(..self.gaps.len().saturating_sub(MAX_GAPS));
-        self.watchdogs.push(at);
-        let old = self.watchdogs.len().saturating_sub(WATCHDOGS);
-        self.watchdogs.drain(..old);
+        self.watchdog_arrivals.push(at);
+        let old = self.watchdog_arrivals.len().saturating_sub(ARRIVALS);
+        self.watchdog_arrivals.drain(..old);
     }
 
     /// The time since its last Watchdog alert, if that is too long.
     fn open_gap(&self, at: Timestamp, policy: &Policy) -> Option<[Timestamp; 2]> {
-        let last = *self.watchdogs.last()?;
+        let last = *self.watchdog_arrivals.last()?;
         if at.since(last) <= self.watchdog_timeout(policy) {
             return None;
         }
@@ -182,9 +182,9 @@ impl SenderState {
     }
 
     fn watchdog_intervals(&self) -> impl Iterator<Item = Duration> {
-        self.watchdogs
+        self.watchdog_arrivals
             .iter()
-            .zip(self.watchdogs.iter().skip(1))
+            .zip(self.watchdog_arrivals.iter().skip(1))
             .map(|(one, next)| next.since(*one))
     }
 
@@ -195,10 +195,10 @@ impl SenderState {
         // Two alerts that begin one after the other may be a minute apart, however seldom they are
         // repeated.
         let is_frequent = |interval: &Duration| {
-            self.heartbeats.len() == 1 && heartbeat::FREQUENT.contains(interval)
+            self.watchdog_alerts.len() == 1 && watchdog::FREQUENT.contains(interval)
         };
         let is_learned =
-            |interval: &Duration| self.watchdogs.len() == WATCHDOGS || is_frequent(interval);
+            |interval: &Duration| self.watchdog_arrivals.len() == ARRIVALS || is_frequent(interval);
         let interval = self
             .watchdog_intervals()
             .max()
@@ -206,22 +206,22 @@ impl SenderState {
             .unwrap_or(USUAL_INTERVAL);
         policy
             .watchdog_after
-            .unwrap_or((interval * MISSED).max(SHORTEST_SILENCE))
+            .unwrap_or((interval * MISSED).max(SHORTEST_TIMEOUT))
     }
 
     /// The timeouts that apply to the sender `name`: for any webhook, and for its Watchdog alert.
     /// They start anew when the router does, which could not receive anything before.
-    pub(crate) fn silence_timeouts(
+    pub(crate) fn timeouts(
         &self,
         name: &str,
         policy: &Policy,
         started_at: Timestamp,
-    ) -> impl Iterator<Item = SilenceTimeout> {
+    ) -> impl Iterator<Item = SenderTimeout> {
         let webhook = policy
             .silent_after
             .get(name)
             .map(|timeout| (self.last_webhook_at, *timeout));
-        let last = match self.watchdogs.last() {
+        let last = match self.watchdog_arrivals.last() {
             Some(last) => Some(*last),
             // The first one is due from the start, if the policy says that it must come.
             None if policy.awaits_watchdog(name) => Some(started_at),
@@ -229,7 +229,7 @@ impl SenderState {
         };
         let watchdog = last.map(|last| (last, self.watchdog_timeout(policy)));
         let timeouts = webhook.into_iter().chain(watchdog);
-        timeouts.map(move |(since, timeout)| SilenceTimeout {
+        timeouts.map(move |(since, timeout)| SenderTimeout {
             since,
             expires_at: since.max(started_at).after(timeout),
         })
@@ -244,7 +244,7 @@ impl SenderState {
         started_at: Timestamp,
     ) -> Option<Timestamp> {
         let expired = self
-            .silence_timeouts(name, policy, started_at)
+            .timeouts(name, policy, started_at)
             .filter(|timeout| timeout.expires_at <= at);
         expired.map(|timeout| timeout.since).min()
     }

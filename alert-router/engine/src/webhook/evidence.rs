@@ -32,7 +32,7 @@ pub(crate) enum Finding {
     /// Neither the fault nor health.
     NoData,
     Healthy,
-    /// The thing is gone from a source that works.
+    /// The thing is gone, and its exporter works.
     Removed,
     /// There was no data for days.
     Expired,

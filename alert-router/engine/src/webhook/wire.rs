@@ -1,7 +1,7 @@
 //! The shape of the bytes: Alertmanager's `webhook.Message` (0.25 … 0.34) and what Grafana adds.
 //!
 //! A field of an unexpected type is read as text where that makes sense and as empty otherwise: a
-//! sender's new idea must not silence its alerts.
+//! sender's new idea must not lose its alerts.
 
 use std::collections::BTreeMap;
 use std::fmt;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::apply::{Context, ReceivedWebhook};
 use crate::names::{AlertKey, GroupId};
-use crate::state::heartbeat::Heartbeat;
+use crate::state::watchdog::Watchdog;
 use crate::state::{Group, State, TrackedAlert};
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
@@ -12,29 +12,29 @@ use crate::webhook::{Alert, Status, Webhook};
 impl State {
     /// These alerts are lost. If no evidence, Watchdog alert or scrape target can say more, they
     /// have ended, and the webhooks are processed that the sender should have sent.
-    pub(crate) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
+    pub(crate) fn end_gone(&mut self, context: &mut Context<'_>, sender: &str, gone: &[AlertKey]) {
         let gone: BTreeSet<&AlertKey> = gone.iter().collect();
         let at = context.at;
-        let heartbeats = self.heartbeats(context, source);
+        let watchdogs = self.watchdogs(context, sender);
         let knows_unknown = self.knows_unknown;
         let asks_prometheus = self.asks_prometheus;
         let can_be_checked = |alert: &TrackedAlert| {
             alert.evidence_id().is_some()
-                || heartbeats.watch(alert)
+                || watchdogs.watch(alert)
                 || (asks_prometheus && alert.depends_on_scrape())
         };
         let is_lost = |alert: &TrackedAlert| {
             knows_unknown && gone.contains(&alert.key) && can_be_checked(alert)
         };
-        let ids = self.groups_with(source, is_lost);
+        let ids = self.groups_with(sender, is_lost);
         self.judge(context, &ids, |alert, transitions| {
             if is_lost(alert) {
-                transitions.lose(alert, at, heartbeats.watch(alert), at);
+                transitions.lose(alert, at, watchdogs.watch(alert), at);
             }
         });
         let is_gone = |alert: &TrackedAlert| gone.contains(&alert.key) && !is_lost(alert);
         let is_affected =
-            |group: &Group| group.open && group.source == source && group.firing().any(is_gone);
+            |group: &Group| group.open && group.sender == sender && group.firing().any(is_gone);
         let affected = self.groups.iter().filter(|(_, group)| is_affected(group));
         let affected: Vec<(GroupId, Webhook)> = affected
             .map(|(id, group)| (id.clone(), group.webhook_with_end(is_gone)))
@@ -44,7 +44,7 @@ impl State {
                 continue;
             };
             let received = ReceivedWebhook {
-                source,
+                sender,
                 delivery: &delivery,
                 webhook: &webhook,
                 is_inferred: true,
@@ -63,12 +63,12 @@ impl State {
     pub(crate) fn record_listed(
         &mut self,
         context: &mut Context<'_>,
-        source: &str,
+        sender: &str,
         listed: &[AlertKey],
     ) {
         let listed: BTreeSet<&AlertKey> = listed.iter().collect();
         let is_found = |alert: &TrackedAlert| listed.contains(&alert.key);
-        let ids = self.groups_with(source, is_found);
+        let ids = self.groups_with(sender, is_found);
         self.judge(context, &ids, |alert, transitions| {
             alert.was_listed |= is_found(alert);
             if is_found(alert) && alert.is_lost() {
@@ -81,14 +81,14 @@ impl State {
     pub(crate) fn read_listed_watchdog(
         &mut self,
         context: &mut Context<'_>,
-        source: &str,
+        sender: &str,
         watchdog: &Alert,
     ) {
         if let Some(report) = Report::of(watchdog) {
             self.apply_report(
                 context,
-                source,
-                &Heartbeat::new(watchdog, Some(&report), context.at),
+                sender,
+                &Watchdog::new(watchdog, Some(&report), context.at),
                 Some(&report),
             );
         }

@@ -13,7 +13,7 @@ use super::transitions::Transitions;
 use crate::names::{GroupId, hash_number};
 use crate::state::certainty::{Ending, Reason};
 use crate::state::ended::EndedAlerts;
-use crate::state::heartbeat::{Heartbeats, is_outdated};
+use crate::state::watchdog::{Watchdogs, is_outdated};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
@@ -50,7 +50,7 @@ enum Verdict {
 /// What is known besides the webhook.
 pub(crate) struct Reader<'a> {
     firing: BTreeMap<&'a str, &'a TrackedAlert>,
-    heartbeats: &'a Heartbeats,
+    watchdogs: &'a Watchdogs,
     asks_prometheus: bool,
     first_event_at: Timestamp,
     at: Timestamp,
@@ -60,7 +60,7 @@ impl<'a> Reader<'a> {
     pub(crate) fn new(
         state: &'a State,
         id: &GroupId,
-        heartbeats: &'a Heartbeats,
+        watchdogs: &'a Watchdogs,
         at: Timestamp,
     ) -> Self {
         let group = state.groups.get(id);
@@ -71,7 +71,7 @@ impl<'a> Reader<'a> {
         let asks_prometheus = state.asks_prometheus && group.is_some_and(|group| !group.is_own());
         Self {
             firing: firing.collect(),
-            heartbeats,
+            watchdogs,
             asks_prometheus,
             first_event_at: state.first_event_at.unwrap_or(at),
             at,
@@ -93,7 +93,7 @@ impl<'a> Reader<'a> {
                 return None;
             }
             // The second Prometheus of a pair may have made it from samples before the end.
-            let follows_end = self.heartbeats.are_shared
+            let follows_end = self.watchdogs.are_shared
                 && ended.is_some_and(|ended| ended.is_within_lookback(sent));
             return Some(Reading {
                 follows_end,
@@ -102,7 +102,7 @@ impl<'a> Reader<'a> {
         };
         let verdict = match Evidence::of(sent) {
             Some(evidence) => self.by_evidence(sent, evidence, Some(known)),
-            None => self.by_heartbeat(sent, known),
+            None => self.by_watchdog(sent, known),
         };
         let mut merged = Cow::Borrowed(sent);
         if sent.starts_at != known.key.starts_at && self.is_same_firing(sent, known) {
@@ -130,7 +130,7 @@ impl<'a> Reader<'a> {
             merged,
             sent,
             verdict,
-            is_watched: self.heartbeats.watch(known),
+            is_watched: self.watchdogs.watch(known),
             replica_id: self.replica_id(sent),
             follows_end: false,
         })
@@ -171,7 +171,7 @@ impl<'a> Reader<'a> {
         let external = sent
             .labels
             .iter()
-            .filter(|(name, _)| *name == "cluster" || self.heartbeats.is_external(name));
+            .filter(|(name, _)| *name == "cluster" || self.watchdogs.is_external(name));
         Some(hash_number(
             external
                 .flat_map(|(name, value)| [name.as_str(), value.as_str()])
@@ -215,9 +215,9 @@ impl<'a> Reader<'a> {
 
     /// The end of an alert without evidence waits for the Watchdog alert, which would expire at
     /// about the same time, and for the state of its scrape target.
-    fn by_heartbeat(&self, sent: &Alert, known: &TrackedAlert) -> Verdict {
+    fn by_watchdog(&self, sent: &Alert, known: &TrackedAlert) -> Verdict {
         let can_be_checked =
-            self.heartbeats.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
+            self.watchdogs.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
         match sent.status {
             Status::Firing => Verdict::Fires,
             Status::Resolved if !can_be_checked => Verdict::Ended(Ending::Recovered),
@@ -232,20 +232,20 @@ impl<'a> Reader<'a> {
     /// been missed while it was silenced.
     fn is_same_firing(&self, sent: &Alert, known: &TrackedAlert) -> bool {
         let is_disturbed = || {
-            self.heartbeats.watch(known) && self.heartbeats.steady(known, self.at).next().is_none()
+            self.watchdogs.watch(known) && self.watchdogs.steady(known, self.at).next().is_none()
         };
         let began_with = |back_at: Timestamp| {
             back_at > known.senders_start() && sent.starts_at.since(back_at) < LONGEST_FOR
         };
         let has_restarted = || {
-            self.heartbeats
+            self.watchdogs
                 .running(known)
-                .filter_map(|heartbeat| heartbeat.back_at)
+                .filter_map(|watchdog| watchdog.back_at)
                 .any(began_with)
         };
         let is_later = sent.starts_at > known.key.starts_at;
         let is_of_other =
-            self.heartbeats.are_shared && sent.starts_at.since(known.key.starts_at) < TWO_STARTS;
+            self.watchdogs.are_shared && sent.starts_at.since(known.key.starts_at) < TWO_STARTS;
         Evidence::of(sent).is_some()
             || sent.starts_at == known.senders_start()
             || (is_later

@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::scrape::Scrape;
 use crate::state::TrackedAlert;
 use crate::state::certainty::{Doubt, Ending};
-use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, SHARED_END_WAIT};
+use crate::state::watchdog::{LONG_ENOUGH, SHARED_END_WAIT, Watchdog, Watchdogs};
 use crate::time::Timestamp;
 
 /// How long the end of an alert without evidence waits for the end of the Watchdog alert.
@@ -29,7 +29,7 @@ pub(super) type End = ((Ending, Timestamp), &'static str);
 pub(super) struct Lost<'a> {
     pub(super) alert: &'a TrackedAlert,
     pub(super) doubt: Doubt,
-    pub(super) heartbeats: &'a Heartbeats,
+    pub(super) watchdogs: &'a Watchdogs,
     /// Whether the router asks Prometheus about scrape targets.
     pub(super) asks_prometheus: bool,
     pub(super) at: Timestamp,
@@ -59,12 +59,12 @@ impl Lost<'_> {
 
     /// Whether Prometheus has run for long enough to send an alert again that it has forgotten.
     fn was_not_sent_again(&self) -> bool {
-        self.heartbeats.running(self.alert).any(|heartbeat| {
-            let since = heartbeat
+        self.watchdogs.running(self.alert).any(|watchdog| {
+            let since = watchdog
                 .back_at
                 .unwrap_or_default()
                 .max(self.doubt.noticed_at);
-            heartbeat.arrived_at.since(since) >= LONG_ENOUGH
+            watchdog.arrived_at.since(since) >= LONG_ENOUGH
         })
     }
 
@@ -80,15 +80,15 @@ impl Lost<'_> {
         {
             return recovered("the sender no longer has it");
         }
-        let other_may_send_it = self.heartbeats.are_shared && self.waited() < SHARED_END_WAIT;
+        let other_may_send_it = self.watchdogs.are_shared && self.waited() < SHARED_END_WAIT;
         if other_may_send_it {
             return None;
         }
-        let heartbeat = self
-            .heartbeats
+        let watchdog = self
+            .watchdogs
             .steady(self.alert, self.at)
-            .find(|heartbeat| self.ran_at_end(heartbeat))?;
-        let was_away_long = heartbeat
+            .find(|watchdog| self.ran_at_end(watchdog))?;
+        let was_away_long = watchdog
             .back_at
             .is_some_and(|at| at.since(self.doubt.noticed_at) >= RESTORED_WITHIN);
         if was_away_long {
@@ -98,12 +98,12 @@ impl Lost<'_> {
     }
 
     /// Whether the Prometheus of a Watchdog alert ran when Alertmanager dropped the alert.
-    fn ran_at_end(&self, heartbeat: &Heartbeat) -> bool {
+    fn ran_at_end(&self, watchdog: &Watchdog) -> bool {
         let dropped_at = self.dropped_at();
-        match heartbeat.evaluated {
+        match watchdog.evaluated {
             Some(evaluated) if evaluated > dropped_at => true,
             Some(evaluated)
-                if self.heartbeats.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at =>
+                if self.watchdogs.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at =>
             {
                 false
             }

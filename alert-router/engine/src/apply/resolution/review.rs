@@ -12,7 +12,7 @@ use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
 use crate::scrape::Scrape;
 use crate::state::certainty::{Ending, Reason, UNKNOWN_AFTER};
-use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, SHARED_END_WAIT, is_outdated};
+use crate::state::watchdog::{LONG_ENOUGH, SHARED_END_WAIT, Watchdog, Watchdogs, is_outdated};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Finding, Report};
@@ -34,23 +34,23 @@ const REVIEW: Duration = Duration::from_secs(10 * 60);
 
 impl State {
     /// The Watchdog alerts of a sender.
-    pub(crate) fn heartbeats(&self, context: &Context<'_>, source: &str) -> Heartbeats {
+    pub(crate) fn watchdogs(&self, context: &Context<'_>, sender: &str) -> Watchdogs {
         self.senders
-            .get(source)
-            .map(|sender| sender.heartbeats(context.policy, context.at))
+            .get(sender)
+            .map(|sender| sender.watchdogs(context.policy, context.at))
             .unwrap_or_default()
     }
 
     /// The groups of a sender with a firing alert of some kind.
     pub(super) fn groups_with(
         &self,
-        source: &str,
+        sender: &str,
         is_wanted: impl Fn(&TrackedAlert) -> bool,
     ) -> Vec<GroupId> {
         let groups = self
             .groups
             .iter()
-            .filter(|(_, group)| group.source == source && group.firing().any(&is_wanted));
+            .filter(|(_, group)| group.sender == sender && group.firing().any(&is_wanted));
         groups.map(|(id, _)| id.clone()).collect()
     }
 
@@ -67,7 +67,7 @@ impl State {
             let Some(mut group) = self.take_out(id) else {
                 continue;
             };
-            let heartbeats = self.heartbeats(context, &group.source);
+            let watchdogs = self.watchdogs(context, &group.sender);
             let unknown = group.unknown().count();
             let was_away = group
                 .review_at
@@ -76,7 +76,7 @@ impl State {
             for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
                 // A router that did not run could not hear the other Prometheus, so it waits anew.
                 if was_away
-                    && heartbeats.are_shared
+                    && watchdogs.are_shared
                     && alert.is_lost()
                     && alert.evidence_id().is_none()
                     && let Some(doubt) = &mut alert.certainty_mut().doubt
@@ -86,14 +86,14 @@ impl State {
                 judge(alert, &mut transitions);
                 review(
                     alert,
-                    &heartbeats,
+                    &watchdogs,
                     self.asks_prometheus,
                     &mut transitions,
                     context.at,
                 );
             }
             self.record_ends(&group, &transitions.ended().collect());
-            group.conclude(context, id, &transitions, &heartbeats);
+            group.conclude(context, id, &transitions, &watchdogs);
             if group.unknown().count() != unknown {
                 changed.push(id.clone());
             }
@@ -112,7 +112,7 @@ impl State {
 
     /// Remembers ends, so that later webhooks about the same firings are recognised.
     pub(crate) fn record_ends(&mut self, group: &Group, keys: &BTreeSet<&AlertKey>) {
-        let Some(sender) = self.senders.get_mut(&group.source) else {
+        let Some(sender) = self.senders.get_mut(&group.sender) else {
             return;
         };
         let ended = group
@@ -150,8 +150,8 @@ impl State {
     pub(crate) fn apply_report(
         &mut self,
         context: &mut Context<'_>,
-        source: &str,
-        heartbeat: &Heartbeat,
+        sender: &str,
+        watchdog: &Watchdog,
         report: Option<&Report<'_>>,
     ) {
         let at = context.at;
@@ -161,11 +161,11 @@ impl State {
                 .zip(report)
                 .is_some_and(|(id, report)| report.lines.contains_key(id))
         };
-        let ids = self.groups_with(source, |alert| alert.doubt().is_some() || is_listed(alert));
+        let ids = self.groups_with(sender, |alert| alert.doubt().is_some() || is_listed(alert));
         self.judge(context, &ids, |alert, transitions| {
             // The Watchdog alert of one Prometheus says nothing about the alerts of another.
             if let Some(report) = report
-                && heartbeat.covers(alert)
+                && watchdog.covers(alert)
             {
                 read_report(alert, report, transitions, at);
             }
@@ -176,11 +176,11 @@ impl State {
     pub(super) fn doubt_silent_sender(
         &mut self,
         context: &mut Context<'_>,
-        source: &str,
+        sender: &str,
         since: Timestamp,
     ) {
         let at = context.at;
-        let ids = self.groups_with(source, |_| self.knows_unknown);
+        let ids = self.groups_with(sender, |_| self.knows_unknown);
         self.judge(context, &ids, |alert, transitions| {
             if alert.doubt().is_none() {
                 transitions.raise(
@@ -195,13 +195,13 @@ impl State {
     }
 
     /// The sender is back. It still has its alerts, as far as is known.
-    pub(super) fn trust_sender(&mut self, context: &mut Context<'_>, source: &str) {
+    pub(super) fn trust_sender(&mut self, context: &mut Context<'_>, sender: &str) {
         let is_affected = |alert: &TrackedAlert| {
             alert
                 .doubt()
                 .is_some_and(|doubt| doubt.reason == Reason::SenderSilent)
         };
-        let ids = self.groups_with(source, is_affected);
+        let ids = self.groups_with(sender, is_affected);
         self.judge(context, &ids, |alert, transitions| {
             if is_affected(alert) {
                 transitions.clear(alert);
@@ -301,7 +301,7 @@ fn has_alert(report: &Report<'_>, alert: &TrackedAlert) -> bool {
 /// Ends a lost alert once that is certain, and shows a doubt that has lasted.
 fn review(
     alert: &mut TrackedAlert,
-    heartbeats: &Heartbeats,
+    watchdogs: &Watchdogs,
     asks_prometheus: bool,
     transitions: &mut Transitions,
     at: Timestamp,
@@ -311,7 +311,7 @@ fn review(
         && let Some((end, why)) = (Lost {
             alert,
             doubt,
-            heartbeats,
+            watchdogs,
             asks_prometheus,
             at,
         })
@@ -338,7 +338,7 @@ impl Group {
         context: &mut Context<'_>,
         id: &GroupId,
         transitions: &Transitions,
-        heartbeats: &Heartbeats,
+        watchdogs: &Watchdogs,
     ) {
         transitions.record(context, id, self);
         if transitions.ended().next().is_some()
@@ -362,22 +362,22 @@ impl Group {
             self.remind_if_due(context, id, "there is still no data");
         }
         self.remind_if_refused(context, id);
-        self.review_at = self.next_review(heartbeats, context.at);
+        self.review_at = self.next_review(watchdogs, context.at);
     }
 
-    fn next_review(&self, heartbeats: &Heartbeats, at: Timestamp) -> Option<Timestamp> {
+    fn next_review(&self, watchdogs: &Watchdogs, at: Timestamp) -> Option<Timestamp> {
         let times = |alert: &TrackedAlert| {
             let doubt = alert
                 .doubt()
                 .filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
-            let end_wait = match heartbeats.are_shared {
+            let end_wait = match watchdogs.are_shared {
                 true => SHARED_END_WAIT.min(at.since(doubt.noticed_at) + SHARED_REVIEW),
                 false => END_WAIT,
             };
             let waits = [end_wait, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
-            let settled = heartbeats
+            let settled = watchdogs
                 .running(alert)
-                .filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
+                .filter_map(|watchdog| Some(watchdog.back_at?.after(LONG_ENOUGH)));
             let for_good = alert
                 .scraped()
                 .map(|scraped| scraped.since.after(GONE_FOR_GOOD));

@@ -16,8 +16,8 @@ use crate::ending::Ending;
 use crate::event::Event;
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
-use crate::state::heartbeat::LONG_ENOUGH;
 use crate::state::outage::Outage;
+use crate::state::watchdog::LONG_ENOUGH;
 use crate::state::{Group, SenderState, State};
 use crate::text::duration;
 use crate::time::Timestamp;
@@ -111,7 +111,7 @@ fn rules_missing(sender: &str) -> OwnAlert<'static> {
 }
 
 impl Group {
-    /// The sender whose silence it reports.
+    /// The silent sender that it reports.
     pub(crate) fn silent_sender(&self) -> Option<&str> {
         // Any rule can set the label `about`.
         if !self.is_own() {
@@ -156,12 +156,12 @@ impl State {
             duration(context.at.since(sender.last_webhook_at))
         );
         context.log.record(DecisionKind::SenderSilent, reason);
-        self.describe_silence(context, name);
+        self.describe_sender_down(context, name);
         self.doubt_silent_sender(context, name, since);
     }
 
     /// Raises the alert about a silent sender, or gives it the words for what is known now.
-    pub(crate) fn describe_silence(&mut self, context: &mut Context<'_>, name: &str) {
+    pub(crate) fn describe_sender_down(&mut self, context: &mut Context<'_>, name: &str) {
         let Some(sender) = self.senders.get(name).filter(|sender| sender.silent) else {
             return;
         };
@@ -182,7 +182,7 @@ impl State {
 
     /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is
     /// expected, arrive again. A restart of the router does not show that.
-    pub(crate) fn end_silence(&mut self, context: &mut Context<'_>, name: &str) {
+    pub(crate) fn end_sender_down(&mut self, context: &mut Context<'_>, name: &str) {
         let is_broken = self.outage_of(name).is_some_and(|outage| outage.is_certain);
         let Some(sender) = self
             .senders
@@ -201,7 +201,7 @@ impl State {
                 format!("webhooks of {name} arrive again"),
             );
             let mut alert = sender_silent(name, None, None);
-            if sender.watchdogs.is_empty() && sender.last_webhook_at < context.at {
+            if sender.watchdog_arrivals.is_empty() && sender.last_webhook_at < context.at {
                 "monitoring: Alertmanager answers again".clone_into(&mut alert.resolved);
             }
             self.receive_own_alert(context, &alert, Status::Resolved);
@@ -254,7 +254,7 @@ impl State {
         let mut with_watchdog = self
             .senders
             .iter()
-            .filter(|(_, sender)| !sender.watchdogs.is_empty());
+            .filter(|(_, sender)| !sender.watchdog_arrivals.is_empty());
         let name = match (with_watchdog.next(), with_watchdog.next()) {
             // A sender that must have our rules is that of the servers. Another may be a cluster.
             (Some((only, _)), None) if !policy.expects_rules(usual_sender) => only,
@@ -267,7 +267,7 @@ impl State {
                 .is_none_or(|(_, group)| !group.open),
             (true, false) => true,
             (false, true) => sender.is_some_and(SenderState::has_only_our_watchdog),
-            (false, false) => sender.is_some_and(|sender| !sender.watchdogs.is_empty()),
+            (false, false) => sender.is_some_and(|sender| !sender.watchdog_arrivals.is_empty()),
         };
         let found = found.filter(|cause| is_missed || *cause == ChainBreak::AlertmanagerDown);
         let is_known = match &self.outage {
@@ -294,8 +294,8 @@ impl State {
             .outage
             .take_if(|outage| found.is_none() || outage.sender != name)
         {
-            self.end_silence(context, &ended.sender);
-            self.describe_silence(context, &ended.sender);
+            self.end_sender_down(context, &ended.sender);
+            self.describe_sender_down(context, &ended.sender);
         }
         let Some(cause) = found else { return };
         let has_changed = self
@@ -310,7 +310,7 @@ impl State {
         if outage.is_certain && self.senders.get(name).is_none_or(|sender| !sender.silent) {
             self.report_silent_sender(context, name, since);
         } else if has_changed {
-            self.describe_silence(context, name);
+            self.describe_sender_down(context, name);
         }
     }
 
@@ -324,16 +324,16 @@ impl State {
         self.outage
             .take_if(|outage| outage.sender == name && is_disproved(outage.cause));
 
-        let are_loaded = has_ours || self.heartbeats(context, name).show_rules();
+        let are_loaded = has_ours || self.watchdogs(context, name).show_rules();
         let Some(sender) = self.senders.get_mut(name) else {
             return;
         };
         let mut alert = rules_missing(name);
         if !are_loaded && is_expected {
             let were_loaded = sender
-                .heartbeats
+                .watchdog_alerts
                 .iter()
-                .any(|heartbeat| heartbeat.evaluated.is_some());
+                .any(|watchdog| watchdog.evaluated.is_some());
             let missing_for = context
                 .at
                 .since(*sender.without_rules_since.get_or_insert(context.at));

@@ -30,7 +30,7 @@ const REFILLED_WITHIN: Duration = Duration::from_secs(180);
 /// Alertmanagers.
 pub(super) const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
 /// The most Watchdog alerts of one sender that are stored.
-const MAX_HEARTBEATS: usize = 16;
+const MAX_WATCHDOGS: usize = 16;
 /// A Watchdog alert that is overdue for this long was removed.
 const REMOVED_AFTER: Duration = Duration::from_secs(24 * 3600);
 /// Evidence that is older than known evidence by more than this is no late copy: the clock of
@@ -44,7 +44,7 @@ pub(crate) fn is_outdated(evaluated: Timestamp, known: Timestamp) -> bool {
 
 /// One Watchdog alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Heartbeat {
+pub(crate) struct Watchdog {
     labels: PackedLabels,
     /// When its Prometheus started, by the sender's clock.
     started: Timestamp,
@@ -57,7 +57,7 @@ pub(crate) struct Heartbeat {
     has_ended: bool,
 }
 
-impl Heartbeat {
+impl Watchdog {
     /// A Watchdog alert that arrived at `at`.
     pub(crate) fn new(watchdog: &Alert, report: Option<&Report<'_>>, at: Timestamp) -> Self {
         Self {
@@ -104,9 +104,9 @@ impl Heartbeat {
 
 /// The Watchdog alerts of a sender at one time.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Heartbeats {
+pub(crate) struct Watchdogs {
     /// Each with whether it still arrives.
-    all: Vec<(Heartbeat, bool)>,
+    all: Vec<(Watchdog, bool)>,
     /// They arrive every few minutes, so it is possible to wait for the next.
     pub(crate) are_frequent: bool,
     /// Two Prometheus may be behind one of them, so it does not show that the one runs that has
@@ -114,19 +114,17 @@ pub(crate) struct Heartbeats {
     pub(crate) are_shared: bool,
 }
 
-impl Heartbeats {
+impl Watchdogs {
     /// Whether the Prometheus of an alert has sent a Watchdog alert lately.
     pub(crate) fn watch(&self, alert: &TrackedAlert) -> bool {
-        self.all
-            .iter()
-            .any(|(heartbeat, _)| heartbeat.covers(alert))
+        self.all.iter().any(|(watchdog, _)| watchdog.covers(alert))
     }
 
     /// Whether that of this project's rules still arrives.
     pub(crate) fn show_rules(&self) -> bool {
         self.all
             .iter()
-            .any(|(heartbeat, runs)| *runs && heartbeat.evaluated.is_some())
+            .any(|(watchdog, runs)| *runs && watchdog.evaluated.is_some())
     }
 
     /// Those of the Prometheus of an alert that still arrive. Only this project's shows a short
@@ -134,16 +132,16 @@ impl Heartbeats {
     pub(crate) fn running<'a>(
         &'a self,
         alert: &'a TrackedAlert,
-    ) -> impl Iterator<Item = &'a Heartbeat> {
+    ) -> impl Iterator<Item = &'a Watchdog> {
         let covering = || {
             self.all
                 .iter()
-                .filter(|(heartbeat, runs)| *runs && heartbeat.covers(alert))
+                .filter(|(watchdog, runs)| *runs && watchdog.covers(alert))
         };
-        let has_evidence = covering().any(|(heartbeat, _)| heartbeat.evaluated.is_some());
+        let has_evidence = covering().any(|(watchdog, _)| watchdog.evaluated.is_some());
         let preferred =
-            covering().filter(move |(heartbeat, _)| heartbeat.evaluated.is_some() == has_evidence);
-        preferred.map(|(heartbeat, _)| heartbeat)
+            covering().filter(move |(watchdog, _)| watchdog.evaluated.is_some() == has_evidence);
+        preferred.map(|(watchdog, _)| watchdog)
     }
 
     /// Whether a label tells one Prometheus from another that is no replica of it.
@@ -152,7 +150,7 @@ impl Heartbeats {
             && self
                 .all
                 .iter()
-                .any(|(heartbeat, _)| heartbeat.labels.get(name).is_some())
+                .any(|(watchdog, _)| watchdog.labels.get(name).is_some())
     }
 
     /// Those that run, and have done so since the alert began or for long enough.
@@ -160,14 +158,14 @@ impl Heartbeats {
         &'a self,
         alert: &'a TrackedAlert,
         at: Timestamp,
-    ) -> impl Iterator<Item = &'a Heartbeat> {
-        self.running(alert).filter(move |heartbeat| {
+    ) -> impl Iterator<Item = &'a Watchdog> {
+        self.running(alert).filter(move |watchdog| {
             let ran_until = if self.are_frequent {
-                heartbeat.arrived_at
+                watchdog.arrived_at
             } else {
                 at
             };
-            heartbeat.back_at.is_none_or(|back_at| {
+            watchdog.back_at.is_none_or(|back_at| {
                 alert.senders_start() >= back_at || ran_until.since(back_at) >= LONG_ENOUGH
             })
         })
@@ -176,15 +174,15 @@ impl Heartbeats {
 
 impl SenderState {
     /// Its Watchdog alerts at `at`.
-    pub(crate) fn heartbeats(&self, policy: &Policy, at: Timestamp) -> Heartbeats {
+    pub(crate) fn watchdogs(&self, policy: &Policy, at: Timestamp) -> Watchdogs {
         let timeout = self.watchdog_timeout(policy);
         let recent = self
-            .heartbeats
+            .watchdog_alerts
             .iter()
             .filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
-        let runs = |known: &Heartbeat| !known.has_ended && at.since(known.arrived_at) < timeout;
+        let runs = |known: &Watchdog| !known.has_ended && at.since(known.arrived_at) < timeout;
         let all = recent.map(|known| (known.clone(), runs(known))).collect();
-        Heartbeats {
+        Watchdogs {
             all,
             are_frequent: self.has_frequent_watchdog(),
             are_shared: policy.is_pair(),
@@ -198,29 +196,29 @@ impl SenderState {
 
     /// Whether this project's Watchdog alert has arrived, and no other.
     pub(crate) fn has_only_our_watchdog(&self) -> bool {
-        !self.heartbeats.is_empty()
+        !self.watchdog_alerts.is_empty()
             && self
-                .heartbeats
+                .watchdog_alerts
                 .iter()
-                .all(|heartbeat| heartbeat.evaluated.is_some())
+                .all(|watchdog| watchdog.evaluated.is_some())
     }
 
     /// Records a Watchdog alert, firing or resolved. Returns it if it fires and is no late copy.
-    pub(crate) fn record_heartbeat(
+    pub(crate) fn record_watchdog(
         &mut self,
         watchdog: &Alert,
         report: Option<&Report<'_>>,
         policy: &Policy,
         at: Timestamp,
-    ) -> Option<Heartbeat> {
+    ) -> Option<Watchdog> {
         let timeout = self.watchdog_timeout(policy);
-        let mut new = Heartbeat::new(watchdog, report, at);
+        let mut new = Watchdog::new(watchdog, report, at);
         // Another project's Watchdog alert may have the same labels.
-        let is_same = |known: &Heartbeat| {
+        let is_same = |known: &Watchdog| {
             known.labels == new.labels && known.evaluated.is_some() == report.is_some()
         };
-        if let Some(index) = self.heartbeats.iter().position(is_same) {
-            let known = &self.heartbeats[index];
+        if let Some(index) = self.watchdog_alerts.iter().position(is_same) {
+            let known = &self.watchdog_alerts[index];
             if new
                 .evaluated
                 .zip(known.evaluated)
@@ -252,11 +250,11 @@ impl SenderState {
             } else {
                 new.started.max(known.started)
             };
-            self.heartbeats.remove(index);
+            self.watchdog_alerts.remove(index);
         }
-        self.heartbeats.push(new.clone());
-        self.heartbeats
-            .drain(..self.heartbeats.len().saturating_sub(MAX_HEARTBEATS));
+        self.watchdog_alerts.push(new.clone());
+        self.watchdog_alerts
+            .drain(..self.watchdog_alerts.len().saturating_sub(MAX_WATCHDOGS));
         if new.has_ended { None } else { Some(new) }
     }
 }
