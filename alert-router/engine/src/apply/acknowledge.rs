@@ -95,7 +95,7 @@ impl State {
             group.record_state_change(at);
             group.add_to_timeline(at, &text, context.policy.bounds.timeline);
         });
-        context.log.record(what, text).group(id).alerts([]);
+        context.log.record(what, text).group(id);
     }
 }
 

@@ -136,8 +136,7 @@ impl State {
             context
                 .log
                 .record(DecisionKind::Forgotten, reason)
-                .group(id)
-                .alerts([]);
+                .group(id);
             group.open = false;
             group.stale = true;
             group.closed_at = Some(at);

@@ -285,8 +285,7 @@ impl GroupUpdate<'_, '_> {
             self.context
                 .log
                 .record(DecisionKind::KeptOpen, reason)
-                .group(self.id)
-                .alerts([]);
+                .group(self.id);
         }
     }
 
@@ -294,9 +293,7 @@ impl GroupUpdate<'_, '_> {
         let log = &mut self.context.log;
         if changes.opened {
             let reason = format!("episode {} begins: {}", group.episode, group.subject);
-            log.record(DecisionKind::Opened, reason)
-                .group(self.id)
-                .alerts([]);
+            log.record(DecisionKind::Opened, reason).group(self.id);
         }
         if changes.alerts.is_empty() && transitions.is_empty() {
             let reason = if changes.texts {
@@ -304,9 +301,7 @@ impl GroupUpdate<'_, '_> {
             } else {
                 "nothing changed"
             };
-            log.record(DecisionKind::Duplicate, reason)
-                .group(self.id)
-                .alerts([]);
+            log.record(DecisionKind::Duplicate, reason).group(self.id);
         }
         for (change, keys) in changes.alerts {
             let (kind, reason) = change.decision();

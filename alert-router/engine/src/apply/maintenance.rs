@@ -43,10 +43,7 @@ impl State {
         } else {
             format!("the maintenance of {host} has ended")
         };
-        context
-            .log
-            .record(DecisionKind::Maintenance, reason)
-            .alerts([]);
+        context.log.record(DecisionKind::Maintenance, reason);
         let mut changed = Vec::new();
         for (id, group) in self.groups.iter().filter(|(_, group)| group.open) {
             let until = self.maintenance_until(group, context.policy, at);

@@ -35,7 +35,7 @@ use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
 use crate::names::{DeliveryId, TargetName};
 use crate::policy::{Fallback, Policy};
-use crate::state::{Group, OWN_SENDER, SenderState, State, TargetState};
+use crate::state::{Group, SenderState, State, TargetState};
 use crate::time::Timestamp;
 use crate::webhook::{Labels, Webhook};
 
@@ -159,8 +159,7 @@ impl State {
                 context
                     .log
                     .record(DecisionKind::TargetResumed, "new in the configuration")
-                    .target(target)
-                    .alerts([]);
+                    .target(target);
                 TargetState::new(at)
             });
             if target_state.stop_reason.is_some() {
@@ -195,7 +194,7 @@ impl Group {
         self.reminder_interval = None;
         self.quiet_hours = None;
         for labels in alert_labels {
-            let routes = if self.sender == OWN_SENDER {
+            let routes = if self.is_own() {
                 vec![own_alerts::route(labels, policy)]
             } else {
                 policy.matching_routes(labels)

@@ -29,8 +29,7 @@ impl State {
             context
                 .log
                 .record(DecisionKind::Ignored, reason)
-                .target(&attempt.target)
-                .alerts([]);
+                .target(&attempt.target);
             return;
         }
         target_state.last_attempt = attempt.number;
@@ -125,8 +124,7 @@ impl State {
             context
                 .log
                 .record(DecisionKind::Ignored, reason)
-                .target(&attempt.target)
-                .alerts([]);
+                .target(&attempt.target);
         }
         notification
     }
@@ -319,7 +317,7 @@ impl State {
             let decision = context
                 .log
                 .record(DecisionKind::MessageDeleted, "the message no longer exists");
-            decision.group(&notified.group).target(target).alerts([]);
+            decision.group(&notified.group).target(target);
         }
         let is_pair = context.policy.is_pair();
         self.update_groups(context.policy, notification, |group, _| {
@@ -344,8 +342,7 @@ fn record_for_groups(
             .record(kind, format!("attempt {}: {reason}", notification.attempt));
         decision
             .group(&notified.group)
-            .target(&notification.attempt.target)
-            .alerts([]);
+            .target(&notification.attempt.target);
     }
 }
 

@@ -369,8 +369,7 @@ impl State {
         context
             .log
             .record(DecisionKind::TargetStopped, reason)
-            .target(target)
-            .alerts([]);
+            .target(target);
         self.receive_own_alert(context, &target_stopped(target, reason), Status::Firing);
     }
 
@@ -427,8 +426,7 @@ impl State {
             context
                 .log
                 .record(DecisionKind::TargetResumed, reason)
-                .target(target)
-                .alerts([]);
+                .target(target);
             self.receive_own_alert(context, &target_stopped(target, ""), Status::Resolved);
         }
     }

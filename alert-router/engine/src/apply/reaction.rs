@@ -175,7 +175,7 @@ impl State {
         }
         // A finished group has forgotten its alerts, so its message cannot be made again.
         let decision = context.log.record(DecisionKind::Suppressed, text);
-        decision.group(id).alerts([]);
+        decision.group(id);
     }
 
     fn remove_reaction(&mut self, context: &mut Context<'_>, message: &str, reaction: Reaction) {

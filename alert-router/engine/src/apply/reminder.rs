@@ -9,7 +9,7 @@ use crate::event::Suppression;
 use crate::names::GroupId;
 use crate::policy::{Policy, Severity};
 use crate::state::group::Refused;
-use crate::state::{Group, OWN_SENDER, TrackedAlert};
+use crate::state::{Group, TrackedAlert};
 use crate::text::duration;
 use crate::time::Timestamp;
 
@@ -39,7 +39,7 @@ impl Group {
         };
         let still_reported = self
             .uninhibited()
-            .any(|alert| !alert.absent && (self.sender == OWN_SENDER || !is_dropped(alert)));
+            .any(|alert| !alert.absent && (self.is_own() || !is_dropped(alert)));
         let severity = self.severity();
         // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
         if !self.open || !still_reported || severity == Severity::Info || self.is_quiet(at) {
@@ -61,11 +61,7 @@ impl Group {
             webhook_reason
         };
         let reason = format!("the last message was {} ago, and {why}", duration(elapsed));
-        context
-            .log
-            .record(DecisionKind::Reminded, reason)
-            .group(id)
-            .alerts([]);
+        context.log.record(DecisionKind::Reminded, reason).group(id);
     }
 
     /// When [`Group::remind_if_due`] should be asked next, if nothing repeats the group; `None`
@@ -156,7 +152,6 @@ impl Group {
                 DecisionKind::Reminded,
                 "it was refused, and no target has accepted it",
             )
-            .group(id)
-            .alerts([]);
+            .group(id);
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::labels::affected_object;
 use crate::names::GroupId;
-use crate::state::{Group, OWN_SENDER, State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 
 /// The beginning of the label `about` of the alert about a silent sender.
 pub(crate) const SILENT: &str = "silent/";
@@ -45,7 +45,7 @@ impl<'a> Causes<'a> {
     }
 
     fn add(&mut self, id: &'a GroupId, group: &'a Group, alert: &'a TrackedAlert) {
-        if group.sender == OWN_SENDER {
+        if group.is_own() {
             let sender = alert
                 .labels
                 .get("about")
@@ -107,5 +107,5 @@ pub(crate) fn may_be_cause(group: &Group) -> bool {
             .get("alertname")
             .is_some_and(|name| CAUSES.contains(&name))
     };
-    group.open && (group.sender == OWN_SENDER || group.firing().any(is_cause))
+    group.open && (group.is_own() || group.firing().any(is_cause))
 }

@@ -10,7 +10,7 @@ use crate::event::Suppression;
 use crate::names::hash;
 use crate::notification::{Kind, Notification};
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, OWN_SENDER, State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::text::clean;
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -161,7 +161,7 @@ pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDe
         } else {
             None
         },
-        is_own: group.sender == OWN_SENDER,
+        is_own: group.is_own(),
         suppression: group.suppression,
         muted_until: group
             .mutes()

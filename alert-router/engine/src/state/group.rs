@@ -236,7 +236,7 @@ impl Group {
     /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and
     /// makes no sound.
     pub(crate) fn is_notice(&self) -> bool {
-        self.sender == OWN_SENDER && self.peak_severity == Severity::Info
+        self.is_own() && self.peak_severity == Severity::Info
     }
 
     /// Whether the router has made its alerts itself.

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Group, OWN_SENDER};
+use super::Group;
 use crate::labels::identity::may_change;
 use crate::names::{GroupId, TargetName, hash_number};
 use crate::time::Timestamp;
@@ -69,7 +69,7 @@ impl Index {
         group: &Group,
         unsent: &[(TargetName, Timestamp)],
     ) -> bool {
-        if group.sender == OWN_SENDER {
+        if group.is_own() {
             self.own_alerts.insert(id.clone());
         }
         self.reviews
@@ -93,7 +93,7 @@ impl Index {
         }
         match (group.open, all_sent) {
             // The router's own alerts are not repeated, so they cannot become stale.
-            (true, _) if group.sender == OWN_SENDER => false,
+            (true, _) if group.is_own() => false,
             (true, _) => self.firing.insert((group.last_webhook_at, id.clone())),
             (false, false) => self.closed_unsent.insert((closed_at(group), id.clone())),
             (false, true) => self.finished.insert((group.changed_at, id.clone())),

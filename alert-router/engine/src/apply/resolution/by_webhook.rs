@@ -191,6 +191,7 @@ impl<'a> Reader<'a> {
             let is_other_firing =
                 known.is_some_and(|known| known.senders_start() != sent.starts_at);
             return match evidence.finding {
+                // The end of an earlier firing must not end the one that was seen since.
                 _ if is_other_firing && is_outdated(ends_at, newest) => Verdict::Outdated,
                 Finding::Removed => Verdict::Ended(Ending::Removed),
                 Finding::Expired => Verdict::Ended(Ending::NoLongerReported),
@@ -202,6 +203,7 @@ impl<'a> Reader<'a> {
         match sent.status {
             _ if is_outdated(evidence.evaluated, newest) => Verdict::Outdated,
             _ if evidence.finding == Finding::Healthy => Verdict::Ended(Ending::Recovered),
+            // No evaluation has ended it, so it has only expired.
             Status::Resolved => Verdict::Lost,
             // A second Alertmanager, in which it has not expired yet.
             Status::Firing
@@ -220,6 +222,7 @@ impl<'a> Reader<'a> {
             self.watchdogs.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
         match sent.status {
             Status::Firing => Verdict::Fires,
+            // Nothing could ever confirm this end, so the alert would stay open for good.
             Status::Resolved if !can_be_checked => Verdict::Ended(Ending::Recovered),
             Status::Resolved if sent.ends_at.unwrap_or(self.at) < known.senders_start() => {
                 Verdict::Outdated

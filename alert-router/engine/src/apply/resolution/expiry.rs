@@ -50,6 +50,7 @@ impl Lost<'_> {
             return self.end_by_scrape(by_watchdog);
         }
         match self.alert.scraped() {
+            // The rule had no data, and nothing will say when the data is back.
             Some(scraped) if scraped.was_away => Some(
                 self.not_reported("its scrape target was away, and Prometheus is no longer asked"),
             ),
@@ -101,12 +102,14 @@ impl Lost<'_> {
     fn ran_at_end(&self, watchdog: &Watchdog) -> bool {
         let dropped_at = self.dropped_at();
         match watchdog.evaluated {
+            // Prometheus has evaluated its rules since then.
             Some(evaluated) if evaluated > dropped_at => true,
             Some(evaluated)
                 if self.watchdogs.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at =>
             {
                 false
             }
+            // If Prometheus had stopped, its Watchdog alert would have expired by now too.
             _ => self.waited() >= END_WAIT,
         }
     }
@@ -116,6 +119,7 @@ impl Lost<'_> {
         let scraped = self.alert.scraped()?;
         let is_for_good = self.at.since(scraped.since) >= GONE_FOR_GOOD;
         match scraped.answer {
+            // Alertmanager dropped it for lack of data, so health is only known from now on.
             Scrape::Healthy if scraped.was_away => Some((
                 (Ending::Recovered, self.at),
                 "its scrape target is back, and its rule does not find the fault",

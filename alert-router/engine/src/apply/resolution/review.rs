@@ -231,6 +231,7 @@ fn read_report(
     let Some(line) = alert.evidence_id().map(|id| report.lines.get(id).copied()) else {
         return;
     };
+    // A report that may be older than what is known must not undo it.
     if report.evaluated < alert.evaluated().after(REPORT_LAG)
         || is_outdated(report.evaluated, alert.newest_evidence())
     {
@@ -239,6 +240,7 @@ fn read_report(
     let Some(line) = line else {
         let is_complete =
             report.is_complete && report.evaluated.since(report.started) >= REPORT_WARM_UP;
+        // A complete report lists every alert without data, so this one has data again.
         if is_complete
             && has_alert(report, alert)
             && alert

@@ -1,5 +1,5 @@
-//! Raises and clears the doubt about alerts, ends those that the sender will not end, and records
-//! that for messages and the ledger.
+//! The transitions of an alert: into doubt, to unknown, back to firing, and to its end. They are
+//! recorded for messages and the ledger.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -263,13 +263,12 @@ impl Group {
             )),
         };
         if let Some((kind, reason)) = not_recovered {
-            context.log.record(kind, reason).group(id).alerts([]);
+            context.log.record(kind, reason).group(id);
         }
         context
             .log
             .record(DecisionKind::Closed, "every alert of the group has ended")
-            .group(id)
-            .alerts([]);
+            .group(id);
     }
 
     /// Records that the group as a whole has become unknown, or is no longer.
@@ -289,7 +288,7 @@ impl Group {
                 "there is fresh data about its alerts",
             )
         };
-        context.log.record(kind, reason).group(id).alerts([]);
+        context.log.record(kind, reason).group(id);
     }
 }
 
