@@ -68,7 +68,7 @@ impl<'a> Data<'a> {
 
     /// Its own dataset.
     pub(super) fn whole(&self) -> Option<&Dataset> {
-        self.dataset.filter(|_| self.is_whole)
+        if self.is_whole { self.dataset } else { None }
     }
 
     pub(super) fn is_scratch(&self) -> bool {
@@ -152,13 +152,14 @@ impl<'a> Originals<'a> {
             }
             Volume::Dataset(_) | Volume::Other => (Disks::of_node(host), None),
         };
-        let folder = path
-            .filter(|_| self.is_here(disks.host.as_deref()))
-            .and_then(|path| self.places.folders.get(path));
-        let (name, created) = (&claim.name, claim.created);
+        // Another machine may have a folder with the same path.
+        let folder = match path {
+            Some(path) if self.is_here(disks.host.as_deref()) => self.places.folders.get(path),
+            _ => None,
+        };
         let data = Data {
-            name,
-            created,
+            name: &claim.name,
+            created: claim.created,
             claim: Some(claim),
             dataset: None,
             is_whole: false,

@@ -123,18 +123,19 @@ impl<'a> FolderBackup<'a> {
     /// Whether two folders are on the same file system. Of another host that is known only for a
     /// path that names the folder itself, or the one in which a provisioner makes its volumes.
     fn is_one_file_system(&self, root: &str, path: &str) -> Option<bool> {
-        let point = |path| self.originals.holder(path).map(|(point, _)| point);
-        match self
-            .originals
-            .is_here(Some(&self.folders.host))
-            .then(|| (point(root), point(path)))
-        {
-            None | Some((None, None)) => Path::new(path)
-                .ancestors()
-                .take(2)
-                .any(|folder| folder == Path::new(root))
-                .then_some(true),
-            Some((one, other)) => Some(one == other),
+        if self.originals.is_here(Some(&self.folders.host)) {
+            let point = |path| self.originals.holder(path).map(|(point, _)| point);
+            let of_root = point(root);
+            let of_path = point(path);
+            // In a container no mount may be known, and then this machine is like another.
+            if of_root.is_some() || of_path.is_some() {
+                return Some(of_root == of_path);
+            }
         }
+        let mut nearest = Path::new(path).ancestors().take(2);
+        if nearest.any(|folder| folder == Path::new(root)) {
+            return Some(true);
+        }
+        None
     }
 }

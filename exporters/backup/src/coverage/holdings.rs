@@ -95,10 +95,11 @@ impl Holder {
             location: target.source.location(),
             covers: target.covers.clone(),
             replica: target.source.replica().map(str::to_owned),
-            store: target
-                .is_offsite
-                .then_some(Store::Offsite)
-                .or_else(|| target.pool.clone().map(Store::Pool)),
+            store: if target.is_offsite {
+                Some(Store::Offsite)
+            } else {
+                target.pool.clone().map(Store::Pool)
+            },
             usual_since: target.usual_since,
             read: None,
         }
@@ -156,20 +157,15 @@ impl Holder {
         let mut found = Found::default();
         for (name, item) in &mut reading.items {
             for content in std::mem::take(&mut item.contents) {
-                let (time, is_current, store) = (
-                    content.time.as_second(),
-                    content.is_current,
-                    store(content.storage),
-                );
                 found.contents.push((
                     name.clone(),
                     content.held,
                     Version {
-                        time,
+                        time: content.time.as_second(),
                         deadline: 0,
                         is_scheduled: false,
-                        is_current,
-                        store,
+                        is_current: content.is_current,
+                        store: store(content.storage),
                         read_back: None,
                         is_damaged: false,
                         volume: None,
@@ -177,10 +173,10 @@ impl Holder {
                 ));
             }
         }
-        found.folder = self
-            .location
-            .starts_with('/')
-            .then(|| machine.folder(&self.location).0);
+        // Any other location is an address, and not on this machine.
+        if self.location.starts_with('/') {
+            found.folder = Some(machine.folder(&self.location).0);
+        }
         found.store = Some(found.contents.first().map_or_else(
             || store(self.storage()),
             |(_, _, version)| version.store.clone(),
@@ -250,7 +246,12 @@ impl Holder {
             newest,
             read_back: state.read_back.clone(),
             contents: found.contents.into_iter().filter_map(judged).collect(),
-            declared: oldest(state, store.clone()).filter(|_| state.volumes.expired.is_empty()),
+            // What `covers` names may have been in an item whose backups have all expired.
+            declared: if state.volumes.expired.is_empty() {
+                oldest(state, store.clone())
+            } else {
+                None
+            },
             volumes: Arc::clone(&state.volumes),
             with_dumps,
             store: Some(store),

@@ -48,7 +48,8 @@ impl Lookup<'_> {
         let servers: BTreeMap<_, _> = servers
             .map(|server| (server.clone(), self.server(&server)))
             .collect();
-        let (mut folders, mut known) = (BTreeMap::new(), BTreeMap::new());
+        let mut folders = BTreeMap::new();
+        let mut known = BTreeMap::new();
         for claim in claims {
             let (host, path) = match &claim.volume {
                 Volume::HostPath(path) | Volume::Local(path) => {
@@ -149,11 +150,11 @@ impl Lookup<'_> {
         // The resolver of this process is not that of the machine below another root.
         let of_line = |line: &str| {
             let mut words = line.split('#').next()?.split_whitespace();
-            words
-                .next()?
-                .parse()
-                .ok()
-                .filter(|_| words.any(|word| word.eq_ignore_ascii_case(name)))
+            let address = words.next()?;
+            if !words.any(|word| word.eq_ignore_ascii_case(name)) {
+                return None;
+            }
+            address.parse().ok()
         };
         self.root
             .text("etc/hosts", HOSTS_LIMIT)

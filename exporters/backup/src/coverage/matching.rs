@@ -94,21 +94,17 @@ impl<'a> Index<'a> {
         originals: Originals<'a>,
         all: &'a [Data<'a>],
     ) -> Index<'a> {
-        let (claims, datasets, stores) = (
-            BTreeMap::new(),
-            BTreeMap::new(),
-            Stores::new(originals.host, all),
-        );
         let mut index = Index {
             holders,
-            claims,
-            datasets,
+            claims: BTreeMap::new(),
+            datasets: BTreeMap::new(),
             folders: Vec::new(),
             unnamed: Vec::new(),
-            stores,
+            stores: Stores::new(originals.host, all),
         };
         for (target, holder) in holders {
-            for (held, version) in holder.read.iter().flat_map(|read| &read.contents) {
+            let Some(read) = &holder.read else { continue };
+            for (held, version) in &read.contents {
                 match held {
                     Held::Claim { name, uid } => {
                         index
@@ -125,10 +121,7 @@ impl<'a> Index<'a> {
                             .push((target, (), version))
                     }
                     Held::Folders(folders) => {
-                        let read_back = holder
-                            .read
-                            .as_ref()
-                            .and_then(|read| read.read_back.as_deref());
+                        let read_back = read.read_back.as_deref();
                         index.folders.push((
                             target,
                             FolderBackup::new(folders, read_back, originals),
@@ -259,9 +252,11 @@ impl<'a> Index<'a> {
         data: &Data<'_>,
         found: &mut Matches<'a>,
     ) {
-        let Some(read) = holder.read.as_ref().filter(|_| names(&holder.covers, data)) else {
+        let Some(read) = &holder.read else { return };
+        if !names(&holder.covers, data) {
             return;
-        };
+        }
+        // A backup from before the data was created is of an earlier one with that name.
         let Some(version) = read
             .declared
             .as_ref()
@@ -314,7 +309,10 @@ impl<'a> Index<'a> {
             .is_some_and(|read| read.newest < Some(data.created.as_second()));
         found.is_waiting |= is_before && (could_take || names(&holder.covers, data));
         self.by_declaration(target, holder, data, found);
-        if let Some(read) = holder.read.as_ref().filter(|_| data.claim.is_some()) {
+        // Only a claim can be a volume that failed, or the one in which a server stores backups.
+        if data.claim.is_some()
+            && let Some(read) = &holder.read
+        {
             if read
                 .volumes
                 .failed

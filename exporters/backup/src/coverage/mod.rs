@@ -121,18 +121,20 @@ impl Coverage {
             .kubeconfig
             .clone()
             .or_else(|| of_target?.source.kubeconfig().cloned());
-        let cluster = config
+        // Unless the configuration says otherwise, claims are listed if a cluster is known.
+        let lists_claims = config
             .claims
-            .unwrap_or(of_target.is_some() || kubeconfig.is_some())
-            .then_some(kubeconfig);
+            .unwrap_or(of_target.is_some() || kubeconfig.is_some());
+        let cluster = if lists_claims { Some(kubeconfig) } else { None };
         let paths = Paths {
             root: root.to_owned(),
             state: state.to_owned(),
             target: String::new(),
         };
-        let lister = (config.datasets != Some(false))
-            .then(|| Lister::open(&paths))
-            .flatten();
+        let lister = match config.datasets {
+            Some(false) => None,
+            _ => Lister::open(&paths),
+        };
         if cluster.is_none() && lister.is_none() && config.datasets != Some(true) {
             return Ok(None);
         }
@@ -177,27 +179,26 @@ impl Coverage {
             };
             Poll::every(self.interval, source, round).deadline(DEADLINE)
         };
-        let has_datasets = lock(&self.lister).is_some() || self.config.datasets == Some(true);
-        let claims = self
-            .cluster
-            .as_ref()
-            .map(|_| poll(CLAIMS, Coverage::list_claims));
-        claims
-            .into_iter()
-            .chain(has_datasets.then(|| poll(DATASETS, Coverage::list_datasets)))
-            .collect()
+        let mut polls = Vec::new();
+        if self.cluster.is_some() {
+            polls.push(poll(CLAIMS, Coverage::list_claims));
+        }
+        // If datasets are asked for and there is no ZFS, the poll fails and so reports that.
+        if lock(&self.lister).is_some() || self.config.datasets == Some(true) {
+            polls.push(poll(DATASETS, Coverage::list_datasets));
+        }
+        polls
     }
 
     fn list_claims(&self, now: Timestamp) -> Result<(), Failure> {
-        let (claims, file_systems) = (
-            claims::read(self.cluster.as_ref().and_then(Option::as_ref))?,
-            self.machine.file_systems(),
-        );
+        let claims = claims::read(self.cluster.as_ref().and_then(Option::as_ref))?;
+        let file_systems = self.machine.file_systems();
         let places = self.machine.places(&claims);
         let mut known = lock(&self.known);
         known.places = places;
-        (known.claims, known.file_systems, known.judged) =
-            (Some((now, claims)), file_systems, None);
+        known.claims = Some((now, claims));
+        known.file_systems = file_systems;
+        known.judged = None;
         Ok(())
     }
 
@@ -206,13 +207,12 @@ impl Coverage {
             Failure::new(FailureKind::Unsupported, "list", "datasets")
                 .because("`coverage` asks for them, and this machine has no ZFS")
         };
-        let (mut listed, file_systems) = (
-            lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?,
-            self.machine.file_systems(),
-        );
+        let mut listed = lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?;
+        let file_systems = self.machine.file_systems();
         let mut known = lock(&self.known);
-        (known.datasets, known.file_systems, known.judged) =
-            (Some((now, listed.datasets)), file_systems, None);
+        known.datasets = Some((now, listed.datasets));
+        known.file_systems = file_systems;
+        known.judged = None;
         known.lacks_datasets = !listed.unreadable.is_empty();
         listed
             .unreadable
@@ -361,12 +361,11 @@ impl Coverage {
     /// The lines for the top of `explain`, and the table for its end.
     pub(crate) fn explain(&self, now: Timestamp) -> (String, String) {
         let rows = self.rows(&mut lock(&self.known), now);
-        let (mut board, mut table) = (
-            report::board(&rows),
-            "\nCoverage: the newest copy of each claim and dataset\n".to_owned(),
-        );
-        board += &report::not_read_back(&rows, utc(now).as_second());
-        board += &report::expiring(&rows, utc(now).as_second());
+        let seconds = utc(now).as_second();
+        let mut board = report::board(&rows);
+        board += &report::not_read_back(&rows, seconds);
+        board += &report::expiring(&rows, seconds);
+        let mut table = "\nCoverage: the newest copy of each claim and dataset\n".to_owned();
         let health = self.results.health(now);
         for row in health
             .iter()
@@ -387,7 +386,7 @@ impl Coverage {
         if rows.is_empty() {
             table.push_str("  No claim or dataset with data is known.\n");
         } else {
-            table += &report::table(&rows, utc(now).as_second());
+            table += &report::table(&rows, seconds);
         }
         (board, table)
     }

@@ -67,7 +67,10 @@ fn expiry(version: &Version, now: i64) -> Option<i64> {
     let is_renewed = version.is_current
         && now <= version.deadline
         && volume.next.is_some_and(|next| next < expires);
-    (!is_renewed).then(|| expires.as_second())
+    if is_renewed {
+        return None;
+    }
+    Some(expires.as_second())
 }
 
 fn predecessor(
@@ -76,7 +79,8 @@ fn predecessor(
     now: i64,
 ) -> Option<Predecessor> {
     let claim = data.claim?;
-    let (mut own, mut earlier) = (Vec::new(), Vec::new());
+    let mut own = Vec::new();
+    let mut earlier = Vec::new();
     for (target, holder) in holders {
         let Some(read) = &holder.read else { continue };
         for copy in read.volumes.named(data.name) {

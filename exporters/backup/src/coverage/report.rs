@@ -147,11 +147,9 @@ pub(super) fn expiring(rows: &[Row], now: i64) -> String {
     ) in outlooks(rows)
     {
         if let Some(earlier) = predecessor.as_ref().filter(|earlier| earlier.is_missed()) {
-            let (has, had, backup) = (
-                bytes(earlier.bytes_now),
-                bytes(earlier.bytes),
-                &earlier.backup,
-            );
+            let has = bytes(earlier.bytes_now);
+            let had = bytes(earlier.bytes);
+            let backup = &earlier.backup;
             let end = earlier
                 .expires
                 .map(|time| format!(", which expires in {}", left(time)))

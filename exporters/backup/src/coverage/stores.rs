@@ -38,9 +38,9 @@ impl<'a> Stores<'a> {
                     .entry(data.namespace())
                     .or_default()
                     .push(data);
-                stores
-                    .object_stores
-                    .extend(is_object_store(data).then_some(&data.disks));
+                if is_object_store(data) {
+                    stores.object_stores.push(&data.disks);
+                }
             }
             if data.disks.pool.is_some() && !stores.pools.contains(&&data.disks) {
                 stores.pools.push(&data.disks);
@@ -59,17 +59,17 @@ impl<'a> Stores<'a> {
                 let behind = service
                     .iter()
                     .flat_map(|(name, namespace)| self.behind(name, namespace));
-                // A port of this machine may be a NodePort or an ingress, which leads to any node.
-                let here = Disks::of_node(Some(&self.here));
-                let possible = self
-                    .object_stores
-                    .iter()
-                    .copied()
-                    .chain([&here])
-                    .filter(|_| *is_here);
-                self.on_all(behind, data)
-                    .or_else(|| self.on_all(possible, data))
-                    .unwrap_or(Location::Unknown)
+                match self.on_all(behind, data) {
+                    Some(location) => location,
+                    // A port of this machine may be a NodePort or an ingress, which leads to any
+                    // node.
+                    None if *is_here => {
+                        let here = Disks::of_node(Some(&self.here));
+                        let possible = self.object_stores.iter().copied().chain([&here]);
+                        self.on_all(possible, data).unwrap_or(Location::Unknown)
+                    }
+                    None => Location::Unknown,
+                }
             }
             Store::Told { told, known } => {
                 match (self.location(known, data), self.location(told, data)) {
@@ -107,7 +107,8 @@ impl<'a> Stores<'a> {
 
     /// For the key `pool`: `POOL` or `HOST:POOL`, perhaps with a dataset.
     fn in_pool(&self, told: &str, data: &Data<'_>) -> Location {
-        let (disks, whole) = (&data.disks, told.trim().replacen(":/", ":", 1));
+        let disks = &data.disks;
+        let whole = told.trim().replacen(":/", ":", 1);
         let whole = whole
             .trim_start_matches('/')
             .split('/')

@@ -152,11 +152,15 @@ impl Judge<'_> {
                 .doubts
                 .extend(self.blind_spots(data, remembered, unread));
             remembered.proven.update(&mut found, self.holders);
-            let outlook = (knows_volumes && data.claim.is_some())
-                .then(|| Outlook::of(data, &found, self.holders, self.now));
+            // Until each Velero was read, a copy that expires later may be missing.
+            let outlook = if knows_volumes && data.claim.is_some() {
+                Some(Outlook::of(data, &found, self.holders, self.now))
+            } else {
+                None
+            };
             let row = self.row(data, &found, remembered).with(outlook);
-            (remembered.seen, remembered.is_lacking) =
-                (today, matches!(row.state, State::None | State::Dropped));
+            remembered.seen = today;
+            remembered.is_lacking = matches!(row.state, State::None | State::Dropped);
             remembered.is_scratch = row.state == State::Scratch;
             row
         };
@@ -259,7 +263,8 @@ impl Judge<'_> {
 
     /// The copy that counts most. Remembers the best one that a schedule made.
     fn best(&self, found: &Matches<'_>, remembered: &mut Remembered) -> Option<DataCopy> {
-        let (mut scheduled, mut by_hand) = (Vec::new(), Vec::new());
+        let mut scheduled = Vec::new();
+        let mut by_hand = Vec::new();
         for &(target, place, version) in &found.versions {
             let Some(holder) = self.holders.get(target) else {
                 continue;
