@@ -74,7 +74,9 @@ fn next(member: &Member, most_have_errors: bool) -> Option<Next> {
     Some(match (member.disk.repair?.1, &member.presence) {
         (Step::Wait, _) => Next::Wait,
         (Step::Reconnect, _) => Next::Reconnect,
+        // The disk is there, and ZFS looks for it under its old name.
         (_, Presence::Moved(_)) if is_missed => Next::Import,
+        // The disk is back in its place, so it may only have been unplugged.
         (Step::Replace, Presence::AtItsPath) if is_missed && is_removed => Next::Online,
         (Step::Online, _) => Next::Online,
         // A new disk would get the same errors.
@@ -97,8 +99,7 @@ impl<'a> Case<'a> {
         let is_part = |other: &&Member| {
             // A spare has one guid in all its places.
             if other.disk.guid == member.disk.guid {
-                return (&other.disk.pool, &other.disk.vdev)
-                    == (&member.disk.pool, &member.disk.vdev);
+                return other.disk.pool == member.disk.pool && other.disk.vdev == member.disk.vdev;
             }
             let is_on_disk = other.shares_disk(member) || were_lost_together(member, other, all);
             is_on_disk
@@ -115,7 +116,8 @@ impl<'a> Case<'a> {
 
     fn action(&self, next: Next) -> String {
         let disk = &self.member.disk;
-        let (name, pool) = (&disk.name, quoted(&disk.pool));
+        let name = &disk.name;
+        let pool = quoted(&disk.pool);
         let replace = self
             .replacement()
             .unwrap_or_else(|| format!("`{}`, where NEW is the new disk", disk.replace));
@@ -158,6 +160,7 @@ impl<'a> Case<'a> {
             ),
         };
         let both = format!("{first} {otherwise}");
+        // A command that the router has cut would do something else.
         if both.chars().count() > LONGEST {
             first
         } else {
@@ -172,7 +175,9 @@ impl<'a> Case<'a> {
                 .iter()
                 .filter(|part| part.disk.repair.is_some())
                 .map(|part| {
-                    let (pool, guid) = (quoted(&part.disk.pool), part.disk.guid);
+                    let pool = quoted(&part.disk.pool);
+                    let guid = part.disk.guid;
+                    // An online device lacks only data. Only `clear` takes a fault back.
                     match part.disk.state {
                         Some(VdevState::Online) => format!("zpool scrub {pool}"),
                         Some(VdevState::Faulted | VdevState::Degraded) => {
@@ -194,7 +199,8 @@ impl<'a> Case<'a> {
                 let Presence::Moved(path) = &part.presence else {
                     return None;
                 };
-                let (pool, guid) = (quoted(&part.disk.pool), part.disk.guid);
+                let pool = quoted(&part.disk.pool);
+                let guid = part.disk.guid;
                 Some(if self.boots() {
                     format!("zpool set path={path} {pool} {guid} && zpool online {pool} {guid}")
                 } else {
