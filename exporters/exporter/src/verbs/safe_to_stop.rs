@@ -121,7 +121,11 @@ fn ask_running(
 /// yes.
 fn ask_as_member(options: &Options, paths: &Paths, path: &str) -> Option<Reply> {
     let is_this_machine = paths.root == std::path::Path::new("/") || !options.listen.is_empty();
-    let (_, query) = path.split_once('?').filter(|_| is_this_machine)?;
+    // The service of this machine says nothing about the files below another root.
+    if !is_this_machine {
+        return None;
+    }
+    let (_, query) = path.split_once('?')?;
     let config = assembly::settings(options).ok()?.quorum;
     let full = |address: String| {
         if address.starts_with(':') {

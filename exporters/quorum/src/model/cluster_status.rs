@@ -179,7 +179,7 @@ fn redundancy(
     if voters.is_empty() || !all_probed {
         return None;
     }
-    let is_up = |member: &Member| input.peer(&member.address).is_some_and(|peer| peer.is_up());
+
     let effective = voters
         .iter()
         .filter(|(_, status)| status.is_effective())
@@ -195,11 +195,14 @@ fn redundancy(
     let others = view
         .members
         .iter()
-        .filter(|member| member.role != Role::Voter && is_up(member))
+        .filter(|member| member.role != Role::Voter && input.is_up(member))
         .count();
     let replaces_voters = can_commit && !input.is_etcd();
     Some(Redundancy {
-        voters_online: voters.iter().filter(|(member, _)| is_up(member)).count(),
+        voters_online: voters
+            .iter()
+            .filter(|(member, _)| input.is_up(member))
+            .count(),
         voters_effective: effective,
         margin,
         failures_tolerable: tolerable,
@@ -223,17 +226,20 @@ fn sequential(members: usize) -> usize {
 }
 
 fn members_online(view: &ClusterView, input: &Input) -> Option<[usize; 3]> {
+    // Without a member list, zeros would say that no member answers.
+    if view.members.is_empty() {
+        return None;
+    }
     let mut online = [0; 3];
     for member in &view.members {
         online[member.role as usize] += usize::from(input.peer(&member.address)?.is_up());
     }
-    (!view.members.is_empty()).then_some(online)
+    Some(online)
 }
 
 fn failure_domains(voters: &[(Member, VoterStatus)], input: &Input) -> Option<FailureDomains> {
     let effective = voters.iter().filter(|(_, status)| status.is_effective());
-    let answers =
-        effective.filter_map(|(member, _)| input.peer(&member.address)?.answer.as_ref().ok());
+    let answers = effective.filter_map(|(member, _)| input.answer(&member.address));
     FailureDomains::of_voters(
         answers.filter_map(|answer| answer.failure_domain),
         quorum_size(voters.len()),
@@ -276,15 +282,17 @@ fn local_reason(input: &Input) -> Option<HaReason> {
         .locks
         .as_ref()
         .is_some_and(|locks| !locks.contains(&Lock::HaCluster));
-    (is_off || local.has_lock(Lock::NoDqlite)).then_some(HaReason::AddonDisabled)
+    if is_off || local.has_lock(Lock::NoDqlite) {
+        return Some(HaReason::AddonDisabled);
+    }
+    None
 }
 
 fn not_writable(cluster: &ClusterStatus, input: &Input) -> Option<HaReason> {
-    let Some(redundancy) = cluster
-        .redundancy
-        .filter(|_| input.peers.iter().any(|peer| peer.is_up()))
-    else {
-        return Some(HaReason::Unreachable);
+    // If nobody answers, this node may be cut off, so the quorum is not called lost.
+    let redundancy = match cluster.redundancy {
+        Some(redundancy) if input.is_any_up() => redundancy,
+        _ => return Some(HaReason::Unreachable),
     };
     if redundancy.margin < 0 {
         return Some(HaReason::NoQuorum);
@@ -292,7 +300,10 @@ fn not_writable(cluster: &ClusterStatus, input: &Input) -> Option<HaReason> {
     if cluster.view.leader.is_none() {
         return Some(HaReason::NoLeader);
     }
-    (!input.etcd.alarms.is_empty()).then_some(HaReason::Alarm)
+    if !input.etcd.alarms.is_empty() {
+        return Some(HaReason::Alarm);
+    }
+    None
 }
 
 /// Why a cluster that can write has no voter to spare.
@@ -341,7 +352,11 @@ impl FailureDomains {
         domains.for_each(|domain| *voters.entry(domain).or_default() += 1);
         let largest = voters.values().copied().max()?;
         let all: usize = voters.values().sum();
-        let loss_tolerable = (voters.len() > 1).then(|| all - largest >= quorum);
+        let loss_tolerable = if voters.len() > 1 {
+            Some(all - largest >= quorum)
+        } else {
+            None
+        };
         Some(FailureDomains {
             count: voters.len(),
             loss_tolerable,

@@ -139,10 +139,7 @@ fn confirmed_leader<'a>(input: &Input, claimed: &'a [String]) -> Option<&'a str>
         return Some(only);
     }
     let has_quorum = |leader: &&String| {
-        let Some(answer) = input
-            .peer(leader)
-            .and_then(|peer| peer.answer.as_ref().ok())
-        else {
+        let Some(answer) = input.answer(leader) else {
             return false;
         };
         let voters = || {
@@ -153,8 +150,8 @@ fn confirmed_leader<'a>(input: &Input, claimed: &'a [String]) -> Option<&'a str>
         };
         let follows = |member: &&Member| {
             let named = input
-                .peer(&member.address)
-                .and_then(|peer| peer.answer.as_ref().ok()?.leader.as_ref());
+                .answer(&member.address)
+                .and_then(|answer| answer.leader.as_ref());
             named.is_some_and(|named| named.address == **leader)
         };
         voters().filter(follows).count() >= quorum_size(voters().count())

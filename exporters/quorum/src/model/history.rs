@@ -42,9 +42,9 @@ impl History {
         term: Option<u64>,
     ) {
         self.count_elections(view, term, now);
-        let any_up = input.peers.iter().any(|peer| peer.is_up());
+
         if let Some(last) = self.last_round
-            && any_up
+            && input.is_any_up()
             && view.leader.is_none()
         {
             self.leaderless += now.since(last);
@@ -78,7 +78,9 @@ impl History {
     }
 
     fn count_elections(&mut self, view: &ClusterView, term: Option<u64>, now: Timestamp) {
-        if let (Some(before), Some(term)) = (self.term, term) {
+        if let Some(before) = self.term
+            && let Some(term) = term
+        {
             let elections = term.saturating_sub(before);
             self.leader_changes += elections;
             self.elections_by_term += elections;
@@ -112,8 +114,10 @@ impl History {
     /// Since when the leader that is confirmed now has been seen as the leader.
     #[must_use]
     pub fn leader_since(&self, view: &ClusterView) -> Option<Timestamp> {
-        let current = view.leader.as_ref().map(|leader| leader.id);
+        // The time is that of the last leader that a round has confirmed, which may be another.
+        if self.leader != Some(view.leader.as_ref()?.id) {
+            return None;
+        }
         self.leader_since
-            .filter(|_| current.is_some() && current == self.leader)
     }
 }

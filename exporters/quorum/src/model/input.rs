@@ -176,6 +176,20 @@ impl Input {
         self.peers.iter().find(|peer| peer.address == address)
     }
 
+    /// What an address answered to its last probe.
+    pub(super) fn answer(&self, address: &str) -> Option<&PeerAnswer> {
+        self.peer(address)?.answer.as_ref().ok()
+    }
+
+    /// Whether a member answered its last probe.
+    pub(super) fn is_up(&self, member: &Member) -> bool {
+        self.answer(&member.address).is_some()
+    }
+
+    pub(super) fn is_any_up(&self) -> bool {
+        self.peers.iter().any(Peer::is_up)
+    }
+
     /// Whether the datastore is etcd.
     #[must_use]
     pub fn is_etcd(&self) -> bool {
@@ -205,10 +219,11 @@ impl Input {
     /// unknown, or no other is known.
     #[must_use]
     pub fn lag(&self, address: &str) -> Option<u64> {
-        let (_, own) = self
-            .indexes()
-            .find(|(one, _)| *one == address)
-            .filter(|_| self.indexes().count() > 1)?;
+        // A single log would be compared with itself, and never be behind.
+        if self.indexes().count() < 2 {
+            return None;
+        }
+        let (_, own) = self.indexes().find(|(one, _)| *one == address)?;
         Some(self.highest_index()?.saturating_sub(own))
     }
 

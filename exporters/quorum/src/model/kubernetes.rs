@@ -47,13 +47,10 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
         true => cluster.view.members.iter().map(of_member).collect(),
         false => vec![control_plane("", &kubernetes.host, None)],
     };
-    let Some(nodes) = kubernetes
-        .nodes
-        .as_ref()
-        .ok()
-        .filter(|_| !machines.is_empty())
-    else {
-        return machines;
+    // Without a member list, every Node would seem to be no member.
+    let nodes = match &kubernetes.nodes {
+        Ok(nodes) if !machines.is_empty() => nodes,
+        _ => return machines,
     };
     let others = assign(&mut machines, nodes, input);
     // A member whose name is unknown may be any of the other Nodes, under another of its addresses.
@@ -73,12 +70,11 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
             () if has_members => Duty::NoMember,
             () => Duty::ControlPlane,
         };
-        let (name, node) = (node.name.clone(), Some(node.clone()));
         Machine {
-            name,
+            name: node.name.clone(),
             duty,
             member: None,
-            node,
+            node: Some(node.clone()),
             api: None,
             snap: None,
             agreement: None,
@@ -87,8 +83,10 @@ fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> 
     for machine in &mut machines {
         machine.agreement = match (machine.duty, &machine.node) {
             (Duty::LeftOver, _) => Some(Err(Mismatch::LeftOver)),
-            (Duty::NoMember, _) => can_compare.then_some(Err(Mismatch::NoMember)),
-            (_, None) => (can_compare && has_members).then_some(Err(Mismatch::NoNode)),
+            (Duty::NoMember, _) if can_compare => Some(Err(Mismatch::NoMember)),
+            (_, None) if can_compare && has_members => Some(Err(Mismatch::NoNode)),
+            // Its other half may be among the members or Nodes that are not known.
+            (Duty::NoMember, _) | (_, None) => None,
             (_, Some(_)) => Some(Ok(())),
         };
     }

@@ -28,9 +28,11 @@ impl Machine {
     /// The version of its snap, or else of its kubelet.
     #[must_use]
     pub fn version(&self) -> Option<Version> {
-        self.snap
-            .or_else(|| self.node.as_ref()?.version)
-            .filter(|_| self.duty != Duty::LeftOver)
+        // Nothing runs on a Node that is left over, so its version must not count.
+        if self.duty == Duty::LeftOver {
+            return None;
+        }
+        self.snap.or_else(|| self.node.as_ref()?.version)
     }
 
     /// The keys of the labels that contradict what it does. The control plane runs pods too, so it

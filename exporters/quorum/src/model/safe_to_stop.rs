@@ -99,6 +99,7 @@ impl Reason {
             .voters
             .iter()
             .find(|(voter, _)| voter.address == member.address);
+        // This comes before the lost quorum, whose sentence would forbid the restart that helps.
         if own.is_some_and(|(_, status)| status.stays_behind())
             && cluster
                 .redundancy
@@ -118,15 +119,13 @@ impl Reason {
         let possible = others()
             .filter(|(_, status)| status.may_be_working())
             .count();
+        // Even if every uncertain voter works, too few are left.
         if possible < cluster.quorum_size() {
             return Reason::Needed(possible);
         }
         if cluster.view.leader.is_none() {
-            let any_unknown = cluster
-                .voters
-                .iter()
-                .any(|(_, status)| matches!(status, VoterStatus::Unknown(_)));
-            return if any_unknown {
+            // A voter that cannot be seen from here may be the leader.
+            return if has_unknown_voter(cluster) {
                 Reason::LeaderNotVisible
             } else {
                 Reason::NoLeader
@@ -135,6 +134,7 @@ impl Reason {
         if !input.etcd.alarms.is_empty() {
             return Reason::Alarm;
         }
+        // The other node still answers, but may be stopped at any moment.
         if other_approved_stop(member, cluster, input).is_some() {
             return Reason::OtherStopApproved;
         }
@@ -167,6 +167,13 @@ impl Reason {
     }
 }
 
+fn has_unknown_voter(cluster: &ClusterStatus) -> bool {
+    cluster
+        .voters
+        .iter()
+        .any(|(_, status)| matches!(status, VoterStatus::Unknown(_)))
+}
+
 /// Another member whose stop was approved, and the time since.
 fn other_approved_stop<'a>(
     member: &Member,
@@ -194,17 +201,17 @@ fn role_change(
     if input.is_etcd() {
         return None;
     }
-    let (members, voters) = (cluster.view.members.len(), cluster.voters.len());
+    let members = cluster.view.members.len();
+    let voters = cluster.voters.len();
     let others = || {
         cluster
             .view
             .with_role(Role::Voter)
             .filter(|voter| voter.address != member.address)
     };
-    let is_up = |voter: &Member| input.peer(&voter.address).is_some_and(Peer::is_up);
     // The leader promotes the new voter before it demotes the old one. For some seconds every voter
     // that answers is needed.
-    if members > voters && !others().all(is_up) {
+    if members > voters && !others().all(|voter| input.is_up(voter)) {
         return Some(Reason::PromotionPossible);
     }
     // It demotes voters that answer before those that do not, and it does not know whether a voter
@@ -214,7 +221,10 @@ fn role_change(
     }
     // As soon as there are three members, it promotes one at a time, even if the third is down.
     let is_member = cluster.view.member(&member.address).is_some();
-    (is_member && voters == 1 && members >= VOTERS_WANTED).then_some(Reason::SecondVoterPossible)
+    if is_member && voters == 1 && members >= VOTERS_WANTED {
+        return Some(Reason::SecondVoterPossible);
+    }
+    None
 }
 
 /// Whether the quorum is lost. A minority that is cut off sees the same timeouts as the survivors
@@ -232,13 +242,13 @@ fn quorum_lost(cluster: &ClusterStatus, input: &Input) -> Option<Reason> {
     if possible >= cluster.quorum_size() {
         return None;
     }
-    let is_up = |voter: &Member| input.peer(&voter.address).is_some_and(Peer::is_up);
+
     let is_certain = match cluster.view.leader {
         Some(_) => {
             cluster
                 .voters
                 .iter()
-                .filter(|(voter, _)| is_up(voter))
+                .filter(|(voter, _)| input.is_up(voter))
                 .count()
                 >= cluster.quorum_size()
         }
@@ -256,7 +266,8 @@ fn quorum_lost(cluster: &ClusterStatus, input: &Input) -> Option<Reason> {
 /// Whether a node may join, leave or be upgraded. That needs more than a stop, since the member
 /// list itself changes.
 pub(super) fn safe_to_change(cluster: &ClusterStatus, input: &Input) -> Option<bool> {
-    let (view, voters) = (&cluster.view, &cluster.voters);
+    let view = &cluster.view;
+    let voters = &cluster.voters;
     if !view.is_authoritative() {
         return None;
     }
@@ -264,10 +275,11 @@ pub(super) fn safe_to_change(cluster: &ClusterStatus, input: &Input) -> Option<b
         return Some(false);
     }
     if view.leader.is_none() {
-        let any_unknown = voters
-            .iter()
-            .any(|(_, status)| matches!(status, VoterStatus::Unknown(_)));
-        return if any_unknown { None } else { Some(false) };
+        return if has_unknown_voter(cluster) {
+            None
+        } else {
+            Some(false)
+        };
     }
     let addresses: Vec<&str> = voters
         .iter()
@@ -278,8 +290,11 @@ pub(super) fn safe_to_change(cluster: &ClusterStatus, input: &Input) -> Option<b
         .approved_stops
         .keys()
         .any(|address| view.member(address).is_some());
-    (all_verified && none_stopping && largest_connected_group(&addresses, input) == voters.len())
-        .then_some(true)
+    // No voter is known to have failed, so anything less than proof is "cannot tell".
+    if all_verified && none_stopping && largest_connected_group(&addresses, input) == voters.len() {
+        return Some(true);
+    }
+    None
 }
 
 /// With more voters than this, only those that every other one reaches are counted. The exact
@@ -365,7 +380,8 @@ fn sentence(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &In
 }
 
 fn describe(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &Input) -> String {
-    let (needed, all) = (cluster.quorum_size(), cluster.voters.len());
+    let needed = cluster.quorum_size();
+    let all = cluster.voters.len();
     match reason {
         Reason::MembersUnknown => members_unknown(cluster, input),
         Reason::QuorumNotVisible(seen) => format!(
@@ -447,7 +463,8 @@ fn members_unknown(cluster: &ClusterStatus, input: &Input) -> String {
 }
 
 fn enough_voters(member: &Member, left: usize, cluster: &ClusterStatus, input: &Input) -> String {
-    let (needed, all) = (cluster.quorum_size(), cluster.voters.len());
+    let needed = cluster.quorum_size();
+    let all = cluster.voters.len();
     let enough = format!("working voters left without it: {left} of {all}, needed: {needed}");
     match cluster
         .view

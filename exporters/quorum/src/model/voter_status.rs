@@ -236,7 +236,11 @@ fn disk_fault(address: &str, view: &ClusterView, input: &Input) -> Option<VoterF
         .map(|disk| disk.last_index)
         .or_else(|| input.highest_index())?;
     let lag = expected.saturating_sub(disk.last_index);
-    (lag >= input.lag_limit).then_some(VoterFault::Lagging(lag))
+    // The disks are read at different moments, so a smaller lag proves nothing.
+    if lag < input.lag_limit {
+        return None;
+    }
+    Some(VoterFault::Lagging(lag))
 }
 
 /// The first reason for uncertainty about a voter that answers and names the leader at the address
@@ -284,13 +288,20 @@ fn uncertainty(
     if disk.log_stalled {
         return Some(Uncertainty::LogStalled);
     }
-    (!is_leader && disk.in_sync_with != Some(leader.id)).then_some(Uncertainty::NotSeenInSync)
+    // A voter that lacks only the last entry looks healthy in every other way.
+    if !is_leader && disk.in_sync_with != Some(leader.id) {
+        return Some(Uncertainty::NotSeenInSync);
+    }
+    None
 }
 
 /// The status of a voter of etcd that answers and names the leader at the address `named`.
 fn of_etcd(address: &str, named: Option<&str>, view: &ClusterView, input: &Input) -> VoterStatus {
     let logs = &input.etcd.logs;
-    let (Some(log), Some(leader)) = (logs.get(address), &view.leader) else {
+    let Some(log) = logs.get(address) else {
+        return VoterStatus::Unverified(Uncertainty::NotFollowing);
+    };
+    let Some(leader) = &view.leader else {
         return VoterStatus::Unverified(Uncertainty::NotFollowing);
     };
     let lag = logs

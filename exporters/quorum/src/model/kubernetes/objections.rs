@@ -64,7 +64,10 @@ pub(super) fn apply(cluster: &mut ClusterStatus, input: &Input, kubernetes: &Kub
             ),
         };
     }
-    if let (Some(true), Some(objection)) = (cluster.safe_to_change, objections.first()) {
+    // An objection only takes back a yes. A no of the datastore stays.
+    if cluster.safe_to_change == Some(true)
+        && let Some(objection) = objections.first()
+    {
         cluster.safe_to_change = objection.answer.sample();
     }
 }
@@ -93,6 +96,7 @@ fn objection(
                 .is_some_and(|since| kubernetes.now.saturating_sub(since) > LONG_DOWN)
     });
     let never_ran = is_silent && machine.node.is_none() && kubernetes.nodes.is_ok();
+    // Waiting for a machine that does not come back would forbid every stop for good.
     if machine.duty == Duty::LeftOver || never_ran || is_long_down && !peer.is_some_and(Peer::is_up)
     {
         return None;
@@ -140,10 +144,13 @@ fn of_api(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, Str
 fn of_node(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, String)> {
     let name = &machine.name;
     let Some(node) = &machine.node else {
+        // A Node is only missed for a member, and only if the Nodes are known.
+        if machine.member.is_none() || kubernetes.nodes.is_err() {
+            return None;
+        }
         let reason =
             format!("no Node of Kubernetes has the name or the address of {name}; {JOURNAL}");
-        return (machine.member.is_some() && kubernetes.nodes.is_ok())
-            .then_some((SafeToStop::CannotTell, reason));
+        return Some((SafeToStop::CannotTell, reason));
     };
     if !node.is_ready {
         let hint = if machine.api.is_some() {

@@ -16,11 +16,9 @@ const KUBELET_SKEW: u16 = 3;
 pub fn is_supported(machine: &Machine, all: &[Machine]) -> Option<bool> {
     let control_plane = all.iter().filter(|one| one.duty == Duty::ControlPlane);
     let minors = control_plane.filter_map(|one| Some(one.version()?.minor));
-    let (own, oldest, newest) = (
-        machine.version()?.minor,
-        minors.clone().min()?,
-        minors.max()?,
-    );
+    let own = machine.version()?.minor;
+    let oldest = minors.clone().min()?;
+    let newest = minors.max()?;
     match machine.duty {
         Duty::ControlPlane => Some(newest - own <= CONTROL_PLANE_SKEW),
         Duty::Worker => Some(own <= oldest && newest - own <= KUBELET_SKEW),
@@ -37,7 +35,8 @@ pub fn upgrade_order(cluster: &ClusterStatus) -> Vec<&Machine> {
     let takes_part = |machine: &&Machine| matches!(machine.duty, Duty::ControlPlane | Duty::Worker);
     let mut order: Vec<&Machine> = cluster.machines.iter().filter(takes_part).collect();
     let minors = order.iter().filter_map(|machine| minor(machine));
-    let (oldest, newest) = (minors.clone().min(), minors.max());
+    let oldest = minors.clone().min();
+    let newest = minors.max();
     order.retain(|machine| oldest == newest || minor(machine) != newest);
     order.sort_by_key(|machine| {
         let member = machine.member.as_ref();
