@@ -6,7 +6,8 @@
 #   conda   nothing is installed: names micromamba if it is missing
 #   build   compile and link: a C compiler (SQLite and ring are C inside)
 #   lists   apt's lists, so that Prometheus and Alertmanager can be unpacked into the cache; they are never installed
-#   peers   the same, and what the tests with real programs need, such as rsync and borg
+#   house   Python, which makes the recorded machines of `make run INCIDENT=1`
+#   peers   the lists, and what the tests with real programs need, such as rsync and borg
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
 #   restic  the restic of two Debian releases: unpacked into the cache, never installed
@@ -30,6 +31,7 @@ needs() {
     root | conda | lists) ;;
     prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' 'strace strace' 'nft nftables' 'dpkg-scanpackages dpkg-dev' ;;
     build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
+    house) echo 'python3 python3' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
         'rsync rsync' 'borg borgbackup'
