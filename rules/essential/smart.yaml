@@ -87,7 +87,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_gone_timestamp_seconds
+      gjallarhorn:current{alertname=~"SmartDiskGone"}and on(job,instance)(smart_disks_gone==0 or count by(job,instance)(smart_disk_gone_timestamp_seconds))unless on(job,instance,serial)smart_disk_gone_timestamp_seconds
       or gjallarhorn:current{alertname=~"SmartDiskFailing|SmartErrorsGrowing|SmartErrorsOld|SmartCableErrors|SmartDiskWorn|SmartDiskHot|SmartReadingOld"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state unless on(job,instance,serial)gjallarhorn:current{alertname="SmartDiskGone"}
     labels:
       alert_group: gjallarhorn-smart

@@ -112,8 +112,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_disk_drops,"alert_id","/","job","instance","pool","guid")
-      or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_info
+      label_join(zfs_disk_drops>0,"alert_id","/","job","instance","pool","guid")
+      or gjallarhorn:current{alertname="ZfsDiskDropped"}and on(job,instance,pool)zfs_disk_drops
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsDiskDropped
@@ -391,7 +391,7 @@ groups:
       severity: warning
     annotations:
       action: Look for the cause in `dmesg -T`. Then `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk yourself.
-      condition: zfs_disk_drops
+      condition: zfs_disk_drops > 0
       description: A bad cable, weak power or a dying disk will drop it again.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}), dropped disk alert cleared'

@@ -8,6 +8,7 @@ tests:
     input_series:
       - {series: 'gjallarhorn_source_up{job="j",instance="pi-2",role="host",source="system_disk"}', values: 1x60}
       - {series: 'host_filesystem_size_bytes{job="j",instance="pi-2",device="/dev/mmcblk0p2",fstype="ext4",mountpoint="/"}', values: 3e10x60}
+      - {series: 'host_filesystem_mounted{job="j",instance="pi-2",mountpoint="/"}', values: 1x60}
       - {series: 'house_filesystem_errors{job="j",instance="pi-2",device="mmcblk0p2"}', values: 0x60}
       - {series: 'host_filesystem_mounted{job="j",instance="pi-2",mountpoint="/var/openebs"}', values: 1x10 0x29 stale}
       - {series: 'host_filesystem_size_bytes{job="j",instance="pi-2",device="/dev/sda1",fstype="ext4",mountpoint="/var/openebs"}', values: 3e10x10 stale}
@@ -49,6 +50,7 @@ tests:
       - {series: 'smart_disk_failing{job="j",instance="odin",serial="K7PZ"}', values: 1x10 stale}
       - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="K7PZ",name="serial K7PZ"}', values: _x11 660x29 stale}
       - {series: 'smart_disk_gone_timestamp_seconds{job="j",instance="odin",serial="POOL",name="serial POOL"}', values: _x11 660x49}
+      - {series: 'smart_disks_gone{job="j",instance="odin"}', values: 0x10 2x29 1x20}
       # The pool has it until it is replaced.
       - {series: 'zfs_disk_info{job="j",instance="odin",serial="POOL",pool="tank",vdev="sda"}', values: 1x20 stale}
     alert_rule_test:
@@ -88,7 +90,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'zfs_disk_info{job="j",instance="odin",pool="tank",vdev="mirror-0/sda",guid="7",name="bay 3"}', values: 1x20}
-      - {series: 'zfs_disk_drops{job="j",instance="odin",pool="tank",vdev="mirror-0/sda",guid="7",name="bay 3"}', values: _ 1x9 stale}
+      - {series: 'zfs_disk_drops{job="j",instance="odin",pool="tank",vdev="mirror-0/sda",guid="7",name="bay 3"}', values: 0 1x9 0x10}
     alert_rule_test:
       - alertname: ZfsDiskDropped
         eval_time: 3m
@@ -100,7 +102,7 @@ tests:
               over: "odin: disk (bay 3), dropped disk alert cleared"
               action: Look for the cause in `dmesg -T`. Then `zpool scrub tank` ends this alert, also if you pulled the disk yourself.
               description: A bad cable, weak power or a dying disk will drop it again.
-              condition: zfs_disk_drops
+              condition: zfs_disk_drops > 0
               runbook_url: /runbooks/ZfsDiskDropped
       - {alertname: ZfsDiskDropped, eval_time: 12m, exp_alerts: []}
 

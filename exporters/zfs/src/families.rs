@@ -276,8 +276,8 @@ families! {
     /// Errors that ZFS forgot at an import or when the disk was pulled, and whether the disk was
     /// faulted then. No sample once it is replaced or cleared, or has passed a scrub.
     pub DISK_EARLIER_ERRORS = gauge "zfs_disk_earlier_errors" None [pool, vdev, was: &["online", "faulted"]];
-    /// How often a disk was away for at most a minute, although nobody took it offline. No sample
-    /// once it is replaced or has passed a scrub.
+    /// How often a disk was away for at most a minute, although nobody took it offline. 0 again
+    /// once it has passed a scrub.
     pub(crate) DISK_DROPS = gauge "zfs_disk_drops" None [pool, vdev, guid, name];
     /// Disks of the pool that ZFS has faulted, also before the import or in another pool; no sample
     /// if there are none (remembered).

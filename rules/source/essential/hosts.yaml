@@ -187,7 +187,7 @@ groups:
         condition: host_filesystem_mounted == 0 or host_filesystem_broken
         identity: [job, instance, mountpoint]
         healthy: host_filesystem_mounted or host_filesystem_size_bytes
-        removed: ${not_listed}
+        removed: ${not_listed} and on (job, instance) host_filesystem_mounted
         labels:
           severity: warning
         annotations:

@@ -103,7 +103,7 @@ groups:
         identity: [job, instance, serial]
         healthy: smart_disk_info
         removed: |-
-          on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
+          on (job, instance) (smart_disks_gone == 0 or count by (job, instance) (smart_disk_gone_timestamp_seconds))
           unless on (job, instance, serial) smart_disk_gone_timestamp_seconds
         labels:
           severity: warning

@@ -496,9 +496,10 @@ groups:
       - alert: ZfsDiskDropped
         # zed brings such a disk back by itself. It waits as long as the errors of the disk, which it lists.
         for: 2m
-        expr: zfs_disk_drops
+        expr: zfs_disk_drops > 0
         identity: [job, instance, pool, guid]
-        healthy: on (job, instance, pool) zfs_disk_info
+        # By the pool, because the disk may have been replaced.
+        healthy: on (job, instance, pool) zfs_disk_drops
         removed: ${pool_removed}
         labels:
           severity: warning

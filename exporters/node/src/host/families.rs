@@ -36,7 +36,7 @@ families! {
     pub(crate) BECAME_READ_ONLY = gauge "host_filesystem_became_readonly" None [device, fstype, mountpoint];
 
     /// Whether a local file system is mounted that `/etc/fstab` lists without `noauto` or an
-    /// automount.
+    /// automount. `/` always has a sample.
     pub(crate) MOUNTED = gauge "host_filesystem_mounted" None [mountpoint];
     /// 1 if a file system is mounted, but gives I/O errors or has lost its device. No sample
     /// otherwise.

@@ -94,6 +94,8 @@ pub(super) fn read(
             .iter()
             .rfind(|entry| entry.mount.point == "/")
             .map(|entry| entry.mount.kind.clone());
+        // With a sample that is always there, the rules can tell a shorter list from a missing one.
+        found.asked_for.insert("/".to_owned(), true);
     }
     let is_of_part = |point: &str| parse::is_of_system(point) == (part == Part::System);
     for (point, kind) in fstab::permanent_mounts(&fstab) {

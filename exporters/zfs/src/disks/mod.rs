@@ -90,10 +90,8 @@ pub(crate) fn samples(disks: &[Disk], advice: &[Advice], out: &mut SnapshotBuild
         if let Some(steps) = &advice.replacement {
             out.push(&f::DISK_REPLACEMENT, [pool, vdev, steps], 1_u64);
         }
-        if advice.earlier.drops > 0 {
-            let labels = [pool, vdev, &disk.guid.to_string(), &disk.name];
-            out.push(&f::DISK_DROPS, labels, advice.earlier.drops);
-        }
+        let labels = [pool, vdev, &disk.guid.to_string(), &disk.name];
+        out.push(&f::DISK_DROPS, labels, advice.earlier.drops);
         if advice.earlier.errors > 0 || advice.earlier.fault {
             let was = if advice.earlier.fault {
                 "faulted"

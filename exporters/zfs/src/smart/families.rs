@@ -24,6 +24,8 @@ families! {
     /// When the timer first missed a disk that was read before and is not on USB. No sample once it
     /// is back, a new disk has appeared, or `ignore` lists it.
     pub(crate) GONE = gauge "smart_disk_gone_timestamp_seconds" Seconds [serial, name];
+    /// How many disks have a sample of `smart_disk_gone_timestamp_seconds`.
+    pub(crate) GONE_COUNT = gauge "smart_disks_gone" None [];
     /// 1 if the disk reports a problem other than heat.
     pub FAILING = gauge "smart_disk_failing" None [serial];
     /// 1 for each problem that the disk reports; no sample for the others.

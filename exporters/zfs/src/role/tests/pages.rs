@@ -70,8 +70,7 @@ const NOT_RECORDED: &[&str] = &[
     // A sequential rebuild and a removal are over in a moment on small disks.
     "zfs_rebuild_progress_ratio",
     "zfs_removal_progress_ratio",
-    // These need more than one report, or datasets.
-    "zfs_disk_drops",
+    // This needs datasets.
     "zfs_pool_held_bytes",
     // These recordings have no block devices.
     "zfs_disk_size_bytes",

@@ -140,7 +140,9 @@ impl Host {
     fn drops(&self) -> String {
         let page = self.stage.page(at(0));
         let lines = page.lines().filter(|line| line.starts_with(DROPS));
-        lines.filter_map(|line| line.rsplit(' ').next()).collect()
+        let counts: Vec<_> = lines.filter_map(|line| line.rsplit(' ').next()).collect();
+        assert!(!counts.is_empty(), "no drop must be told as 0");
+        counts.into_iter().filter(|count| *count != "0").collect()
     }
 }
 
