@@ -1,5 +1,5 @@
 # Each verb is one script; `make help` lists them.
-.PHONY: help run demo test test-system prove bench lint deb images sbom package push release
+.PHONY: help run demo test test-system prove bench lint docs deb images sbom package push release
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
@@ -16,7 +16,7 @@ test: ## the tests that need only Rust and a C compiler
 test-system: ## the tests with real Prometheus, OpenZFS, dqlite and the charts; needs root
 	@scripts/test-system.sh
 
-prove: ## the long tests: every pool state on both OpenZFS versions, the newest peers (STEPS=REGEX selects some)
+prove: ## the long tests that protect a release (STEPS=REGEX selects others, LIST=1 only lists them)
 	@scripts/prove.sh
 
 bench: ## side by side with real peers; results in docs/performance.md (BENCHES='NAME...' selects some)
@@ -24,6 +24,9 @@ bench: ## side by side with real peers; results in docs/performance.md (BENCHES=
 
 lint: ## formatting, clippy, cargo-deny, ruff, mypy, shellcheck, actionlint
 	@scripts/lint.sh
+
+docs: ## the manual as a site with search, in target/manual/site
+	@scripts/docs.sh
 
 deb: ## static programs and Debian packages for amd64 and arm64, in dist (ARCH=arm64 for one)
 	@PARTS=deb scripts/package.sh $(ARCH)

@@ -1,4 +1,4 @@
-# A tag such as v0.4.0 pushes the images and the chart to GHCR, and then makes a release with the packages: see CONTRIBUTING.md.
+# A tag such as v0.4.0 pushes the images and the chart to GHCR, makes a release with the packages, and publishes the manual: see CONTRIBUTING.md.
 name: release
 on:
   push:
@@ -32,3 +32,26 @@ jobs:
           GJALLARHORN_HOME: ${{ github.server_url }}/${{ github.repository }}
       # gh keeps the release a draft until all files are attached.
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file dist/release-notes.md dist/release/*
+  manual:
+    needs: release
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    environment:
+      name: github-pages
+      url: ${{ steps.pages.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      - run: make docs
+        env:
+          TAG: ${{ github.ref_name }}
+          GJALLARHORN_HOME: ${{ github.server_url }}/${{ github.repository }}
+      - uses: actions/upload-pages-artifact@v3
+        with: {path: target/manual/site}
+      - id: pages
+        uses: actions/deploy-pages@v4

@@ -2,7 +2,7 @@
 # conda.sh PROGRAM ARG...: run a program that Debian lacks, as conda-forge built it. `conda.sh which PROGRAM` prints its path.
 #
 # PROGRAM: minio, mc, rclone, etcd, coredns, the parts of Kubernetes (kube-*, kubelet, kubectl), helm, kubeseal, flux, argocd (which also
-# contains the servers), valkey-server (its cache), cargo-nextest, cargo-deny, ruff, mypy and actionlint.
+# contains the servers), valkey-server (its cache), cargo-nextest, cargo-deny, ruff, mypy, actionlint and mdbook.
 # It is unpacked into ${GJALLARHORN_CACHE:-~/.cache/gjallarhorn}/conda when it is not there yet; nothing is installed. Needs micromamba.
 # The program replaces this process.
 # shellcheck source=tests/rig/peers/cache.sh
@@ -24,6 +24,7 @@ case ${1:-} in
   ruff) package=ruff=0.15.9 ;;
   mypy) package=mypy=1.19.1 ;;
   actionlint) package=actionlint=1.7.12 ;;
+  mdbook) package=mdbook=0.5.2 ;;
   flux) package=flux=2.8.8 ;;
   argocd) package=argocd-cli=3.4.3 ;;
   valkey-server) package=valkey-server=9.1.0 ;;
