@@ -18,7 +18,7 @@ declare -A summaries=(
 
 # The manual, and the files that it gives as examples. They keep their paths, so that the links between them work.
 manual=(README.md CHANGELOG.md COMPARE.md docs rules/{runbooks,inhibitions.yaml} alert-router/router/router.example.yaml
-  benches/results deploy/{alertmanager/alertmanager.yml,cluster/README.md,kubernetes,systemd})
+  deploy/{alertmanager/alertmanager.yml,cluster/README.md,kubernetes,systemd})
 
 put() { # MODE FILE DESTINATION
   install -D -m "$1" "$2" "$tree/$3"
@@ -65,6 +65,11 @@ documents() { # PACKAGE
   local file date
   date=$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")
   find "${manual[@]}" -type f | while IFS= read -r file; do put 644 "$file" "usr/share/doc/$1/$file"; done
+  # The results of test runs are not shipped. Earlier releases had these paths, and the manual links to them.
+  for file in benches/results/{prove,quorum}.md; do
+    printf 'These results of tests are in the sources of Gjallarhorn, in %s.\n' "$file" |
+      install -D -m 644 /dev/stdin "$tree/usr/share/doc/$1/$file"
+  done
   {
     printf 'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\nUpstream-Name: gjallarhorn\n\n'
     printf 'Files: *\nCopyright: The Gjallarhorn contributors\nLicense: MIT or Apache-2.0\n'

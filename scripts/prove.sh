@@ -1,16 +1,21 @@
 #!/bin/bash
-# prove.sh: the long tests, with the newest Prometheus and Alertmanager, new recordings of every pool state on both
-# OpenZFS versions, and more cases for each property test. All steps take many hours on two cores. `make prove STEPS=REGEX` only
-# runs the steps whose names match. Each step is listed as passed, failed, or not run and why; benches/results/prove.md has its last run.
+# prove.sh: the long tests. By default it runs the steps that protect a release, which take about three hours on two cores.
+#
+#   STEPS  a regular expression: runs the steps whose names match, in place of the default. `STEPS=.` runs all, for more than a day
+#   LIST   1: only lists the selected steps, with their recorded times. This needs no root
+#
+# Each step is listed as passed, failed, or not run and why. Only this script writes benches/results/prove.md, which has the last runs.
 # Do not run two steps at the same time: the hosts of a test share this kernel, and report the damaged file systems of another test.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
-scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package push apt-source prove
-unpack_peers >/dev/null
-for package in prometheus{,-alertmanager,-node-exporter}; do tests/rig/peers/debian.sh "$package" sid >/dev/null; done
+if [ -z "${LIST:-}" ]; then
+  scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package push apt-source prove
+  unpack_peers >/dev/null
+  for package in prometheus{,-alertmanager,-node-exporter}; do tests/rig/peers/debian.sh "$package" sid >/dev/null; done
+fi
 results=benches/results/prove.md
-passed=0 failed=0 listed=()
+passed=0 failed=0 listed=() recorded_seconds=0 is_default=0
 fuzz=${FUZZ_SECONDS:-60}
 releases=$GJALLARHORN_CACHE/releases
 last_release=e8e38c68
@@ -167,6 +172,10 @@ etcd_clusters() {
 # Replaces the row of a step in the results, or adds it.
 record() { # NAME ROW
   local line found=0
+  if [ ! -e "$results" ]; then
+    printf '%s\n' '# The long tests' '' "The last run of each step of \`make prove\`. Only scripts/prove.sh writes this file." '' \
+      '| step | result | took | date | commit |' '|---|---|---|---|---|' >"$results"
+  fi
   while IFS= read -r line; do
     if [[ $line == "| $1 |"* ]]; then line=$2 found=1; fi
     printf '%s\n' "$line"
@@ -186,14 +195,29 @@ lacking() { # VARIABLE|PATH...
   done
 }
 
+is_selected() { # NAME
+  if [ -n "${STEPS:-}" ]; then [[ $1 =~ $STEPS ]]; else [ "$is_default" = 1 ]; fi
+}
+
+# Adds a step to the list, with the time of its last run.
+list() { # NAME
+  local took=
+  [ ! -e "$results" ] || took=$(awk -F ' [|] ' -v step="| $1" '$1 == step && $3 ~ / s$/ { print $3 + 0 }' "$results")
+  recorded_seconds=$((recorded_seconds + ${took:-0}))
+  listed+=("$(printf '%6s s  %s' "${took:-?}" "$1")")
+}
+
 step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
-  local from=$SECONDS word=passed why needed status
+  local from=$SECONDS word=passed why=' not selected' needed status
+  if [ -n "${LIST:-}" ]; then
+    if is_selected "$1"; then list "$1"; fi
+    return
+  fi
   read -ra needed <<<"${needs:-}"
-  why=$(lacking "${needed[@]}")
-  [[ $1 =~ ${STEPS:-} ]] || why=${why:-' not selected'}
+  if is_selected "$1"; then why=$(lacking "${needed[@]}"); fi
   if [ -n "$why" ]; then
     listed+=("not run  $1:${why%;}")
-    grep -qF "| $1 |" "$results" || record "$1" "| $1 | no run recorded | | | |"
+    grep -qsF "| $1 |" "$results" || record "$1" "| $1 | no run recorded | | | |"
     return
   fi
   say "== $1"
@@ -208,24 +232,26 @@ step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
   record "$1" "| $1 | $word | $((SECONDS - from)) s | $(date -u +%F) | $commit |"
 }
 
-if [ ! -e "$results" ]; then
-  printf '%s\n' '# The long tests' '' "The last run of each step of \`make prove\`, on $(nproc) cores with $(uname -sr)." '' \
-    '| step | result | took | date | commit |' '|---|---|---|---|---|' >"$results"
-fi
+# A step that runs by default. These steps try what `make test` and `make test-system` cannot: the files that a release ships, and the
+# upgrades from earlier releases. Keep the sum of their times below three hours.
+release_step() {
+  is_default=1 step "$@"
+}
+
 node='/sys/fs/cgroup/memory dist/*.oci.tar'
 operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
-needs=./.git step 'upgrades from the running releases' upgrades
-needs=./.git step 'cargo-semver-checks against the last release' rust_api
+needs=./.git release_step 'upgrades from the running releases' upgrades
+needs=./.git release_step 'cargo-semver-checks against the last release' rust_api
 needs=./.git step 'cargo install' cargo_install
-step 'packages' packages
-needs='dist/*_amd64.deb' step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
+release_step 'packages' packages
+needs='dist/*_amd64.deb' release_step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
 needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)' AT_ONCE=2
-needs='dist/*_amd64.deb dist/*.oci.tar' step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
+needs='dist/*_amd64.deb dist/*.oci.tar' release_step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
 needs='dist/*_amd64.deb GJALLARHORN_STACK' step 'ordinary life on a cluster, six seeds of 30 events' tests 'test(/^ordinary_life::cluster::long::/)' AT_ONCE=6
 needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_life::/) - test(/^ordinary_life::(cluster::)?long::/)' AT_ONCE=3
-needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
+needs='dist/*_arm64.deb' release_step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
 # because each part takes hours.
 others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::(live|publishing)|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)'
@@ -250,13 +276,13 @@ step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOU
 step 'coverage beside restic restore, 100 set-ups' tests 'test(/^restore::/)'
 step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
-needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
+needs=$node release_step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
 needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^kubernetes::advice::/)'
-needs="$operator ./.git" step 'the operator on a Kubernetes node' from_the_last_release 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|rights|secrets|argo_cd|flux)::/)'
+needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_the_last_release 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|state|rights|secrets|argo_cd|flux)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_the_last_release 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
-needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' from_the_last_release 'test(/^kubernetes::flux::/)' AT_ONCE=2
-needs=./.git step 'a release in a registry and an apt source' from_the_last_release 'test(/^releases::publishing::/)'
+needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_the_last_release 'test(/^kubernetes::flux::/)' AT_ONCE=2
+needs=./.git release_step 'a release in a registry and an apt source' from_the_last_release 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
@@ -275,6 +301,11 @@ step "every state of a cluster, Debian 13's dqlite" clusters trixie
 step "random faults on this machine's dqlite" random_faults host
 step "random faults on Debian 13's dqlite" random_faults trixie
 step "etcd, with random faults" etcd_clusters
+[ ${#listed[@]} != 0 ] || fail "No step matches STEPS. \`make prove LIST=1 STEPS=.\` lists all." 64
 printf '%s\n' "${listed[@]}"
+if [ -n "${LIST:-}" ]; then
+  echo "The recorded times add up to $((recorded_seconds / 60)) minutes."
+  exit
+fi
 echo "$passed passed, $failed failed, $((${#listed[@]} - passed - failed)) not run"
 [ $((passed > 0 && failed == 0)) = 1 ]
