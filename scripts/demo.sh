@@ -18,7 +18,7 @@ machine() {
   rig put "$guest" target/debug/gjallarhorn-exporter /usr/local/bin/gjallarhorn-exporter
   rig spawn "$guest" -- gjallarhorn-exporter serve --web.listen-address 0.0.0.0:19134 --state-dir /run/gjallarhorn >/dev/null
   local until=$((SECONDS + 60))
-  until answers 19134 /-/ready; do
+  until answers "$here:19134" /-/ready; do
     [ $SECONDS -lt $until ] || fail "The exporter in the guest does not answer; see $guest/console"
     sleep 0.5
   done
@@ -38,12 +38,12 @@ run_incident() {
 }
 
 scripts/setup.sh build lists guest
-say "Compiling the exporter and the router. The first time this takes some minutes."
-cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
+compile
 prepare yes
 trap 'rig stop "$guest"; stop_all' EXIT
 rm -rf "$guest"
 machine
+scrape odin "$here"
 chain odin 5s 1s 10s 10s 0s 5s
 greet "A real pool: tank on odin, a virtual machine with OpenZFS."
 run_incident

@@ -2,12 +2,19 @@
 # chain.sh: functions to start and stop exporter, Prometheus, Alertmanager and router. Sourced by run.sh and demo.sh.
 #
 # State, logs, the token and the configuration are in .state/run. Every program is a child of this shell and always ends with it.
-state=${root:?}/.state/run
+#
+# For a second copy, such as that of a test:
+#   RUN_NETWORK            the first three numbers of its loopback addresses, such as 127.0.1
+#   RUN_FOLDER             an absolute path to use instead of .state
+#   GJALLARHORN_PROGRAMS   a folder with the exporter and the router, which are then not compiled
+here=${RUN_NETWORK:-127.0.0}.1
+state=${RUN_FOLDER:-${root:?}/.state}/run
+programs=${GJALLARHORN_PROGRAMS:-target/debug}
 declare -A part_of=()
 
-free() { # NAME PORT
-  if (exec 3<>"/dev/tcp/127.0.0.1/$2") 2>/dev/null; then
-    fail "Port $2 ($1) is busy. See who has it: ss -ltnp 'sport = :$2'" 75
+free() { # NAME ADDRESS:PORT
+  if (exec 3<>"/dev/tcp/${2/://}") 2>/dev/null; then
+    fail "Port ${2#*:} ($1) is busy. See who has it: ss -ltnp 'sport = :${2#*:}'" 75
   fi
 }
 
@@ -18,9 +25,9 @@ start() { # NAME COMMAND...
   part_of[$!]=$name
 }
 
-http() { # PORT PATH: status and body
+http() { # ADDRESS:PORT PATH: status and body
   local line
-  exec 4<>"/dev/tcp/127.0.0.1/$1" || return
+  exec 4<>"/dev/tcp/${1/://}" || return
   printf 'GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$2" >&4
   read -r -t 5 line <&4 || return
   printf '%s\n' "$line"
@@ -28,11 +35,11 @@ http() { # PORT PATH: status and body
   exec 4>&-
 }
 
-answers() { http "$1" "$2" 2>/dev/null | head -n1 | grep -q ' 200'; } # PORT PATH
+answers() { http "$1" "$2" 2>/dev/null | head -n1 | grep -q ' 200'; } # ADDRESS:PORT PATH
 
-ready() { # NAME PORT PATH
+ready() { # NAME ADDRESS:PORT PATH
   local until=$((SECONDS + 60))
-  say "Waiting for $1 on port $2. Its log is $state/$1.log."
+  say "Waiting for $1 on $2. Its log is $state/$1.log."
   until answers "$2" "$3"; do
     alive "$1" || broken "$1"
     [ $SECONDS -lt $until ] || broken "$1"
@@ -57,8 +64,11 @@ broken() { # NAME: shows the end of its log and exits
 stop_all() {
   local pid
   trap - EXIT INT TERM
-  for pid in "${!part_of[@]}"; do kill "$pid" 2>/dev/null || true; done
-  for pid in "${!part_of[@]}"; do wait "$pid" 2>/dev/null || true; done
+  for pid in "${!part_of[@]}"; do
+    # The leader of etcd would wait for a successor, and the next run deletes its data.
+    if [[ ${part_of[$pid]} == etcd-* ]]; then kill -KILL "$pid"; else kill "$pid"; fi || true
+  done 2>/dev/null
+  for pid in "${!part_of[@]}"; do wait "$pid" || true; done 2>/dev/null
 }
 
 # Waits until a program ends or Ctrl-C is pressed.
@@ -69,7 +79,7 @@ wait_for_end() {
 }
 
 fill() { # TEMPLATE TARGET NAME=VALUE...
-  local target=$2 script=() pair
+  local target=$2 script=(-e "s|@HERE@|$here|g" -e "s|@STATE@|$state|g") pair
   for pair in "${@:3}"; do script+=(-e "s|@${pair%%=*}@|${pair#*=}|g"); done
   sed "${script[@]}" "$1" >"$target"
 }
@@ -79,7 +89,7 @@ fill() { # TEMPLATE TARGET NAME=VALUE...
 #   MAIL_TO, MAIL_FROM, SMTP_HOST [SMTP_PORT, SMTP_TLS=starttls|tls|none, SMTP_USERNAME, SMTP_PASSWORD_FILE]
 router_config() { # SETTLE
   local target=$state/router.yml
-  fill scripts/run/router.yml "$target" STATE="$state" SETTLE="$1"
+  fill scripts/run/router.yml "$target" SETTLE="$1"
   if [ -n "${DISCORD_WEBHOOK_URL_FILE:-}" ]; then
     printf 'discord:\n  discord:\n    webhook_url_file: %s\n' "$(realpath "$DISCORD_WEBHOOK_URL_FILE")" >>"$target"
   fi
@@ -97,40 +107,60 @@ mail_config() {
 # Alertmanager's configuration, with the receiver, routes and inhibitions from deploy/. For a replay its intervals are shorter.
 # A changed annotation, such as the progress of a resilver, reaches the router when Alertmanager repeats the alert.
 alertmanager_config() { # WAIT INTERVAL REPEAT
-  sed -e "s|/etc/alertmanager/gjallarhorn-token|$state/token|" \
+  sed -e "s|/etc/alertmanager/gjallarhorn-token|$state/token|; s|127.0.0.1:19193|$here:19193|" \
     -e "s|group_wait: 10s|group_wait: $1|; s|^  group_interval: 1m|  group_interval: $2|" \
     -e "s|^  repeat_interval: 4h|  repeat_interval: $3|" \
     deploy/alertmanager/alertmanager.yml >"$state/alertmanager.yml"
 }
 
-# Starts everything after the exporter. HOST is the name of the exporter's machine. Prometheus sends a firing alert again after
+# Adds an exporter to the targets of Prometheus. Alerts show the label `instance`, so it is the name of the machine.
+scrape() { # HOST ADDRESS
+  printf -- "- {targets: ['%s:19134'], labels: {instance: '%s'}}\n" "$2" "$1" >>"$state/exporters.yml"
+}
+
+# The rules that `setup` gives a new Prometheus: the settings of the package, with the rules about hosts switched on.
+rules() {
+  sed 's/^# house: /house: /' deploy/debian/alerts.yaml >"$state/alerts.yaml"
+  "$programs/gjallarhorn-router" alerts apply --config /dev/null --settings "$state/alerts.yaml" "$state/rules" >"$state/rules.log" 2>&1 ||
+    broken rules
+}
+
+# Starts everything after the exporters. HOST is the name of the machine with the router. Prometheus sends a firing alert again after
 # RESEND, which delays a changed annotation.
 chain() { # HOST INTERVAL WAIT GROUP_INTERVAL REPEAT SETTLE RESEND
   router_config "$6"
   alertmanager_config "$3" "$4" "$5"
-  fill scripts/run/prometheus.yml "$state/prometheus.yml" ROOT="$root" INTERVAL="$2" HOST="$1" HERE="$(hostname)"
-  start router target/debug/gjallarhorn-router serve --config "$state/router.yml"
-  ready router 19193 /-/ready
+  fill scripts/run/prometheus.yml "$state/prometheus.yml" INTERVAL="$2" HOST="$1"
+  rules
+  start router "$programs/gjallarhorn-router" serve --config "$state/router.yml"
+  ready router "$here:19193" /-/ready
   start alertmanager tests/rig/peers/peer.sh alertmanager --config.file="$state/alertmanager.yml" \
-    --storage.path="$state/alertmanager" --web.listen-address=127.0.0.1:19093 --cluster.listen-address=
-  ready alertmanager 19093 /-/ready
+    --storage.path="$state/alertmanager" --web.listen-address="$here:19093" --cluster.listen-address=
+  ready alertmanager "$here:19093" /-/ready
   start prometheus tests/rig/peers/peer.sh prometheus --config.file="$state/prometheus.yml" \
-    --storage.tsdb.path="$state/prometheus" --web.listen-address=127.0.0.1:19090 \
+    --storage.tsdb.path="$state/prometheus" --web.listen-address="$here:19090" \
     --rules.alert.resend-delay="$7"
-  ready prometheus 19090 /-/ready
+  ready prometheus "$here:19090" /-/ready
+}
+
+compile() {
+  [ -z "${GJALLARHORN_PROGRAMS:-}" ] || return 0
+  say "Compiling the exporter and the router. The first time this takes some minutes."
+  cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
 }
 
 # Checks that all ports are free, and creates the folders.
 prepare() { # FRESH: yes to delete the state of earlier runs
-  free exporter 19134
-  free Prometheus 19090
-  free Alertmanager 19093
-  free router 19193
+  free exporter "$here:19134"
+  free Prometheus "$here:19090"
+  free Alertmanager "$here:19093"
+  free router "$here:19193"
   say "Getting Prometheus and Alertmanager, if they are not in $GJALLARHORN_CACHE yet."
   tests/rig/peers/debian.sh prometheus >/dev/null
   tests/rig/peers/debian.sh prometheus-alertmanager >/dev/null
   [ "$1" = no ] || rm -rf "$state"
   mkdir -p "$state"/{exporter,router,alertmanager,prometheus}
+  : >"$state/exporters.yml"
   [ -s "$state/token" ] || (umask 077; head -c 24 /dev/urandom | base64 >"$state/token")
   trap stop_all EXIT
   trap 'say "" "Stopping."; exit 0' INT TERM
@@ -138,11 +168,12 @@ prepare() { # FRESH: yes to delete the state of earlier runs
 
 greet() { # TEXT
   say "" "$1" "" \
-    "  preview of the notifications    http://127.0.0.1:19193/preview" \
-    "  page for a display on the wall  http://127.0.0.1:19193/wall" \
-    "  metrics of the exporter         http://127.0.0.1:19134/metrics" \
-    "  Prometheus                      http://127.0.0.1:19090" \
-    "  Alertmanager                    http://127.0.0.1:19093" \
-    "  logs and configuration          .state/run" "" \
+    "  preview of the notifications    http://$here:19193/preview" \
+    "  what is wrong now               http://$here:19193/" \
+    "  page for a display on the wall  http://$here:19193/wall" \
+    "  metrics of the exporter         http://$here:19134/metrics" \
+    "  Prometheus                      http://$here:19090" \
+    "  Alertmanager                    http://$here:19093" \
+    "  logs and configuration          ${state#"$root"/}" "" \
     "Ctrl-C stops everything." ""
 }

@@ -5,28 +5,27 @@ global:
   evaluation_interval: @INTERVAL@
 
 rule_files:
-  - @ROOT@/rules/essential/*.yaml
+  - @STATE@/rules/*.yaml
 
 alerting:
   alertmanagers:
     - static_configs:
-        - targets: [127.0.0.1:19093]
+        - targets: ['@HERE@:19093']
 
 # Alerts show the label `instance`, so it is set to the name of the machine instead of the address.
 scrape_configs:
   - job_name: gjallarhorn-exporter
-    static_configs:
-      - targets: [127.0.0.1:19134]
-        labels: { instance: '@HOST@' }
+    file_sd_configs:
+      - files: ['@STATE@/exporters.yml']
   - job_name: gjallarhorn-router
     static_configs:
-      - targets: [127.0.0.1:19193]
-        labels: { instance: '@HERE@' }
+      - targets: ['@HERE@:19193']
+        labels: { instance: '@HOST@' }
   - job_name: prometheus
     static_configs:
-      - targets: [127.0.0.1:19090]
-        labels: { instance: '@HERE@' }
+      - targets: ['@HERE@:19090']
+        labels: { instance: '@HOST@' }
   - job_name: alertmanager
     static_configs:
-      - targets: [127.0.0.1:19093]
-        labels: { instance: '@HERE@' }
+      - targets: ['@HERE@:19093']
+        labels: { instance: '@HOST@' }
