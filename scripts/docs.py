@@ -17,8 +17,9 @@ from urllib.parse import quote, unquote, urlsplit
 
 ROOT = Path(__file__).resolve().parents[1]
 SUMMARY = ROOT / "docs/SUMMARY.md"
+FRONT = ROOT / "docs/README.md"
 # mdBook wants these two at the top. All other files keep their paths.
-MOVED = {SUMMARY: Path("SUMMARY.md"), ROOT / "docs/README.md": Path("index.md")}
+MOVED = {SUMMARY: Path("SUMMARY.md"), FRONT: Path("index.md")}
 # The path of a relative link in Markdown, without its anchor.
 LINK = re.compile(r"(?<=\]\()[^\s():#]+(?=[#)])")
 
@@ -37,6 +38,9 @@ def relinked(page: Path, in_site: set[Path], sources: str) -> str:
 
     def relink(link: re.Match[str]) -> str:
         target = (page.parent / link[0]).resolve()
+        # The site has its table of contents beside each page.
+        if target == SUMMARY:
+            target = FRONT
         if target in in_site:
             return os.path.relpath(place(target), place(page).parent)
         if target.exists():
