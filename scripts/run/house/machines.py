@@ -167,10 +167,9 @@ def write_counters(root: Path, machine: Machine, booted: int) -> None:
         "proc/stat": f"cpu  {used * 0.7:.0f} 0 {used * 0.25:.0f} {idle:.0f} {used * 0.05:.0f} 0 0 0 0 0\nbtime {booted}",
         "proc/loadavg": f"{busy * machine.cpus:.2f} " * 3 + "1/300 4242",
         "proc/meminfo": f"MemTotal: {memory} kB\nMemAvailable: {memory * (0.7 - busy / 2):.0f} kB",
-        "proc/diskstats": f"259 0 {machine.disk} {disk}",
         f"sys/block/{machine.disk}/stat": disk,
-        f"sys/class/net/{machine.card}/statistics/rx_bytes": f"{used * 4000:.0f}",
-        f"sys/class/net/{machine.card}/statistics/tx_bytes": f"{used * 2500:.0f}",
+        f"sys/class/net/{machine.card}/statistics/rx_bytes": f"{used * 40000:.0f}",
+        f"sys/class/net/{machine.card}/statistics/tx_bytes": f"{used * 25000:.0f}",
     }
     for path, text in files.items():
         write(root / path, text + "\n")

@@ -30,6 +30,7 @@ mod journal_gone;
 mod kubernetes;
 mod lost_end;
 mod mail;
+mod make_run;
 mod manual;
 mod monitoring_host;
 mod networks;

@@ -1,0 +1,200 @@
+//! `make run` with the recorded house, which is the first thing that a newcomer sees.
+
+use std::collections::BTreeMap;
+use std::env::consts::ARCH;
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use gjallarhorn_rig::http;
+use gjallarhorn_rig::peer::Package;
+use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
+use gjallarhorn_rig::process::{Program, Running};
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
+use serde_json::Value;
+use tempfile::TempDir;
+
+/// The script itself waits for two minutes for a green wall.
+const STEP: Duration = Duration::from_secs(240);
+const DAY: i64 = 86400;
+const TILES: [&str; 10] = [
+    "coverage", "home", "odin", "photos", "pi-1", "pi-2", "pi-3", "tank", "usb", "usb-disk",
+];
+
+/// A copy of `make run`, on loopback addresses of its own.
+struct Run {
+    script: Running,
+    network: String,
+    _folder: TempDir,
+}
+
+impl Run {
+    /// `variable` is `HOUSE` or `INCIDENT`.
+    fn start(variable: &str) -> Result<Run> {
+        for package in ["prometheus", "prometheus-alertmanager", "etcd-server"] {
+            Package::unpack(package)?;
+        }
+        let folder = temporary()?;
+        // No other test gets this port, so none gets this network.
+        let [high, low] = free_port()?.to_be_bytes();
+        let network = format!("127.{high}.{low}");
+        let router = program("gjallarhorn-router")?;
+        // The script must need no privileges, also if the tests run as root.
+        let mut script = Program::new("make run", "unshare")
+            .args(["--map-user=65534", "--map-group=65534"])
+            .arg(checkout().join("scripts/run.sh"))
+            .env(variable, "1")
+            .env("RUN_NETWORK", &network)
+            .env("RUN_FOLDER", folder.path())
+            .env("GJALLARHORN_PROGRAMS", router.parent().context("a folder")?)
+            // The targets of the person who runs the tests must get nothing.
+            .env("DISCORD_WEBHOOK_URL_FILE", "")
+            .env("MAIL_TO", "")
+            .start()?;
+        script.wait_for_line("Ctrl-C stops everything", STEP)?;
+        Ok(Run {
+            script,
+            network,
+            _folder: folder,
+        })
+    }
+
+    fn page(&self, port: u16, path: &str) -> Result<String> {
+        Ok(http::get(&format!("http://{}.1:{port}{path}", self.network))?.text())
+    }
+
+    /// The sorted values of a label in the result of a query.
+    fn labels(&self, query: &str, label: &str) -> Result<Vec<String>> {
+        let reply = self.page(19090, &format!("/api/v1/query?query={query}"))?;
+        let reply: Value = serde_json::from_str(&reply)?;
+        let result = reply["data"]["result"].as_array().context("a result")?;
+        let mut values: Vec<String> = result
+            .iter()
+            .filter_map(|series| Some(series["metric"][label].as_str()?.to_owned()))
+            .collect();
+        values.sort();
+        Ok(values)
+    }
+
+    /// Waits until the wall has this state, and returns the sorted names of its green tiles.
+    fn green_tiles_at(&self, state: &str) -> Result<Vec<String>> {
+        let title = format!("<h1 class=\"{state}\">");
+        let wall = until(&title, STEP, || {
+            let wall = self.page(19193, "/wall").ok()?;
+            wall.contains(&title).then_some(wall)
+        })
+        .with_context(|| self.page(19193, "/wall").unwrap_or_default())?;
+        let mut names: Vec<String> = wall
+            .split("<div class=\"tile ok\">")
+            .skip(1)
+            .filter_map(|tile| Some(tile.split_once("<b>")?.1.split_once("</b>")?.0.to_owned()))
+            .collect();
+        names.sort();
+        Ok(names)
+    }
+
+    fn assert_all_is_green(&self) -> Result<()> {
+        assert_eq!(self.green_tiles_at("ok")?, TILES);
+        assert_eq!(self.labels("ALERTS", "alertname")?, ["Watchdog"]);
+        assert!(self.page(19193, "/")?.contains("Nothing is wrong"));
+        Ok(())
+    }
+}
+
+#[test]
+#[ignore = "needs Prometheus, Alertmanager and etcd"]
+fn the_whole_house_is_green_and_ends_with_the_script() -> Result<()> {
+    let mut run = Run::start("HOUSE")?;
+    run.assert_all_is_green()?;
+    let pis = ["pi-1", "pi-2", "pi-3"];
+    assert_eq!(run.labels("quorum_voters_online==3", "instance")?, pis);
+    assert_eq!(run.labels("node_conformity_info", "hostname")?, pis);
+    for family in ["host_load", "host_filesystem_avail_bytes"] {
+        let hosts = run.labels(family, "instance")?;
+        assert_eq!(hosts, ["odin", "pi-1", "pi-2", "pi-3"], "{family}");
+    }
+    // `setup` switches on the rules about hosts, which are not among the essential ones.
+    assert!(run.page(19090, "/api/v1/rules")?.contains("HostMemoryLow"));
+
+    assert!(run.script.terminate(DEFAULT_TIMEOUT)?.success());
+    for end in ["1:19090", "1:19193", "1:19134", "13:19134", "13:19379"] {
+        let address = format!("{}.{end}", run.network);
+        assert!(http::connect(&address).is_err(), "{address} is still open");
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs Prometheus, Alertmanager and etcd"]
+fn the_incident_is_one_warning_between_two_green_walls() -> Result<()> {
+    let mut run = Run::start("INCIDENT")?;
+    run.assert_all_is_green()?;
+    run.script.wait_for_line("the spare is resilvering", STEP)?;
+    let others: Vec<_> = TILES.into_iter().filter(|tile| *tile != "tank").collect();
+    assert_eq!(run.green_tiles_at("warning")?, others);
+    run.script.wait_for_line("all is green again", STEP)?;
+    run.assert_all_is_green()?;
+    let seen = run.labels("count_over_time(ALERTS[1h])", "alertname")?;
+    assert_eq!(seen, ["Watchdog", "ZfsPoolDegraded"]);
+    until("the end in the message", STEP, || {
+        let preview = run.page(19193, "/preview").ok()?;
+        preview.contains("✅ odin: pool tank").then_some(())
+    })
+}
+
+/// The times on the page of odin, in whole days from a clock that is `days` ahead.
+fn dates_of_odin(days: i64, state: &str) -> Result<BTreeMap<String, i64>> {
+    let now = i64::try_from(unix_now())? + days * DAY;
+    let library = Package::unpack("libfaketime")?
+        .file(&format!("lib/{ARCH}-linux-gnu/faketime/libfaketime.so.1"));
+    let run = |program: Program| {
+        program
+            .env("LD_PRELOAD", &library)
+            .env("FAKETIME", format!("{days:+}d"))
+            .env("FAKETIME_DONT_FAKE_MONOTONIC", "1")
+            .run(DEFAULT_TIMEOUT)
+    };
+    let folder = temporary()?;
+    let house = checkout().join("scripts/run/house");
+    let machines = |verb| {
+        Program::new("machines.py", house.join("machines.py"))
+            .arg(verb)
+            .arg(folder.path())
+    };
+    run(machines("create"))?;
+    run(machines("pool").arg(state))?;
+    let page = run(Program::new("exporter", program("gjallarhorn-exporter")?)
+        .args(["once", "--role=zfs", "--role=backup", "--config"])
+        .arg(house.join("odin.yml"))
+        .args(["--root=odin", "--state-dir=state"])
+        .within(folder.path()))?;
+    let date = |line: &str| {
+        let (series, value) = line.rsplit_once(' ')?;
+        // 0 means never.
+        let time = value.parse::<i64>().ok().filter(|time| *time != 0)?;
+        Some((series.to_owned(), (time - now) / DAY))
+    };
+    Ok(page
+        .lines()
+        .filter(|line| line.contains("_timestamp_seconds"))
+        .filter_map(date)
+        .collect())
+}
+
+/// libfaketime cannot set the clock of Prometheus. The rules see only how old each time is.
+#[test]
+#[ignore = "needs libfaketime and Python"]
+fn the_recordings_are_as_old_on_any_date() -> Result<()> {
+    for (state, scan) in [("healthy", "scrub"), ("healed", "resilver")] {
+        let today = dates_of_odin(0, state)?;
+        for series in [
+            &format!("zfs_pool_last_{scan}_completed_timestamp_seconds{{pool=\"tank\"}}"),
+            "backup_last_success_timestamp_seconds{target=\"usb-disk\",item=\"\"}",
+        ] {
+            assert_eq!(today.get(series), Some(&0), "{series} in {today:#?}");
+        }
+        for days in [-400, 2000] {
+            assert_eq!(dates_of_odin(days, state)?, today, "in {days} days");
+        }
+    }
+    Ok(())
+}
