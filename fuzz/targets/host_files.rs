@@ -26,6 +26,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         host::memory(text),
         host::spare_arc(text),
         host::cpus(text),
+        host::cpu_ticks(text),
+        host::disk_counts(text),
         host::decimal(text, 1),
     );
     let settings = ini::Ini::parse(text);

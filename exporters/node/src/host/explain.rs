@@ -6,6 +6,7 @@ use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::{ago, bytes};
 
+use super::disks::Disk;
 use super::exporter::Readings;
 use super::filesystems::{Filesystem, Found, Part};
 use super::network::Card;
@@ -52,6 +53,16 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
             ],
         );
     }
+    if let Some((taken, celsius)) = readings.celsius {
+        section(
+            "Temperature",
+            taken,
+            vec![("CPU", format!("{celsius:.0} °C"))],
+        );
+    }
+    if let Some((taken, disks)) = &readings.disks {
+        section("Disk I/O", *taken, disks.iter().map(disk).collect());
+    }
     if let Some((taken, cards)) = &readings.cards {
         section("Network", *taken, cards.iter().map(card).collect());
     }
@@ -76,6 +87,11 @@ fn filesystem(filesystem: &Filesystem) -> (&str, String) {
         ""
     };
     (&filesystem.entry.mount.point, space + state)
+}
+
+fn disk(disk: &Disk) -> (&str, String) {
+    let counts = format!("{} read, {} written", bytes(disk.read), bytes(disk.written));
+    (&disk.name, counts)
 }
 
 fn card(card: &Card) -> (&str, String) {

@@ -16,14 +16,17 @@ use gjallarhorn_service::{Failure, Timestamp, lock};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::explain;
+use super::disks::{self, Disk};
 use super::families::TABLE;
 use super::filesystems::{self, Filesystems, Part};
 use super::kernel::{self, Kernel};
 use super::network::{self, Card};
+use super::{explain, temperature};
 
 const KERNEL: &str = "kernel";
 const NETWORK: &str = "network";
+const DISK_IO: &str = "disk_io";
+const TEMPERATURE: &str = "temperature";
 const INTERVAL: Duration = Duration::from_secs(30);
 
 /// The role `host`, for the list of roles.
@@ -70,6 +73,8 @@ pub(super) struct Host {
 pub(super) struct Readings {
     pub(super) kernel: Option<(Timestamp, Kernel)>,
     pub(super) cards: Option<(Timestamp, Vec<Card>)>,
+    pub(super) disks: Option<(Timestamp, Vec<Disk>)>,
+    pub(super) celsius: Option<(Timestamp, f64)>,
     pub(super) filesystems: BTreeMap<Part, (Timestamp, Filesystems)>,
 }
 
@@ -83,7 +88,11 @@ impl Host {
     }
 
     fn read_kernel(&self, now: Timestamp) -> Result<(), Failure> {
-        let kernel = kernel::read(&self.root)?;
+        let earlier = lock(&self.readings)
+            .kernel
+            .as_ref()
+            .and_then(|(_, kernel)| kernel.cpu_ticks);
+        let kernel = kernel::read(&self.root, earlier)?;
         self.results.put(KERNEL, "", now, kernel.samples());
         lock(&self.readings).kernel = Some((now, kernel));
         Ok(())
@@ -93,6 +102,21 @@ impl Host {
         let cards = network::read(&self.root)?;
         self.results.put(NETWORK, "", now, network::samples(&cards));
         lock(&self.readings).cards = Some((now, cards));
+        Ok(())
+    }
+
+    fn read_disks(&self, now: Timestamp) -> Result<(), Failure> {
+        let disks = disks::read(&self.root)?;
+        self.results.put(DISK_IO, "", now, disks::samples(&disks));
+        lock(&self.readings).disks = Some((now, disks));
+        Ok(())
+    }
+
+    fn read_temperature(&self, now: Timestamp) -> Result<(), Failure> {
+        let celsius = temperature::read(&self.root)?;
+        self.results
+            .put(TEMPERATURE, "", now, temperature::samples(celsius));
+        lock(&self.readings).celsius = celsius.map(|celsius| (now, celsius));
         Ok(())
     }
 
@@ -125,6 +149,8 @@ impl Role for Host {
         vec![
             poll(KERNEL, Host::read_kernel),
             poll(NETWORK, Host::read_network),
+            poll(DISK_IO, Host::read_disks),
+            poll(TEMPERATURE, Host::read_temperature),
             poll(Part::System.source(), |host, now| {
                 host.read_filesystems(Part::System, now)
             }),

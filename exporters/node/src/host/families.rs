@@ -2,6 +2,9 @@
 
 use gjallarhorn_metrics::families;
 
+/// What a CPU can spend its time on, in the order of `parse::cpu_ticks`.
+pub(super) const MODES: [&str; 5] = ["user", "system", "idle", "iowait", "steal"];
+
 families! {
     /// Always 1. The kernel's hostname, by which the rules find a node_exporter on the same host.
     pub(crate) NAME = gauge "host_name_info" None [nodename];
@@ -19,6 +22,12 @@ families! {
     pub(crate) LOAD = gauge "host_load" None [];
     /// CPUs that are online.
     pub(crate) CPUS = gauge "host_cpus" None [];
+    /// The time that all CPUs together have spent since the boot. `user` includes programs with a
+    /// low priority and virtual machines, and `system` includes interrupts.
+    pub(crate) CPU_TIME = counter "host_cpu_seconds_total" Seconds [mode: &MODES];
+    /// The hottest sensor of the CPU. No sample if it has none, as in a virtual machine, or if one
+    /// cannot be read.
+    pub(crate) TEMPERATURE = gauge "host_cpu_temperature_celsius" Celsius [];
 
     /// Always 1. The type of the file system at `/`. If it is ZFS, its space is that of its pool.
     pub(crate) ROOT = gauge "host_root_filesystem_info" None [fstype];
@@ -41,6 +50,15 @@ families! {
     /// 1 if a file system is mounted, but gives I/O errors or has lost its device. No sample
     /// otherwise.
     pub(crate) BROKEN = gauge "host_filesystem_broken" None [mountpoint];
+
+    /// What has been read from a disk since it appeared. Partitions, loop devices, zvols, RAID and
+    /// LVM are not listed.
+    pub(crate) READ = counter "host_disk_read_bytes_total" Bytes [device];
+    /// What has been written to a disk since it appeared.
+    pub(crate) WRITTEN = counter "host_disk_written_bytes_total" Bytes [device];
+    /// The time in which a disk had at least one request to work on.
+    pub(crate) BUSY = counter "host_disk_busy_seconds_total" Seconds [device];
+
     /// Always 1. A network card and its hardware address.
     pub(crate) CARD = gauge "host_network_info" None [device, address];
     /// What a network card has received.

@@ -1,13 +1,18 @@
-//! Memory, load and uptime, from `/proc`.
+//! Memory, load, the time of the CPUs and uptime, from `/proc`.
+
+use std::time::Duration;
 
 use gjallarhorn_host::root::{Root, absent_is};
 use gjallarhorn_metrics::Snapshot;
 use gjallarhorn_service::{Failure, FailureKind};
 
-use super::families::{CPUS, LOAD, MEMORY_SIZE, MEMORY_USABLE, NAME, OOM_KILLS, UPTIME};
+use super::families::{
+    CPU_TIME, CPUS, LOAD, MEMORY_SIZE, MEMORY_USABLE, MODES, NAME, OOM_KILLS, UPTIME,
+};
 use super::{SERIES_LIMIT, parse};
 
-const LIMIT_BYTES: usize = 64 << 10;
+/// `stat` has a number for each interrupt, and a line for each CPU.
+const LIMIT_BYTES: usize = 1 << 20;
 
 /// Sizes are in bytes, and the uptime is in seconds.
 pub(super) struct Kernel {
@@ -18,13 +23,15 @@ pub(super) struct Kernel {
     pub(super) memory: u64,
     pub(super) usable: u64,
     oom_kills: Option<u64>,
+    pub(super) cpu_ticks: Option<[u64; 5]>,
 }
 
 pub(super) fn load(root: &Root) -> Result<f64, Failure> {
     parsed(root, "proc/loadavg", |text| parse::decimal(text, 1))
 }
 
-pub(super) fn read(root: &Root) -> Result<Kernel, Failure> {
+/// `earlier` has the ticks of the last reading.
+pub(super) fn read(root: &Root, earlier: Option<[u64; 5]>) -> Result<Kernel, Failure> {
     let load = load(root)?;
     let (memory, available) = parsed(root, "proc/meminfo", parse::memory)?;
     let cache = absent_is(
@@ -46,7 +53,15 @@ pub(super) fn read(root: &Root) -> Result<Kernel, Failure> {
             parse::field(text, "oom_kill", 1)
         })
         .ok(),
+        cpu_ticks: parsed(root, "proc/stat", parse::cpu_ticks)
+            .ok()
+            .map(|ticks| never_less(ticks, earlier.unwrap_or_default())),
     })
+}
+
+/// The kernel may lower `idle` and `iowait` a little, which Prometheus would take for a restart.
+fn never_less(ticks: [u64; 5], earlier: [u64; 5]) -> [u64; 5] {
+    std::array::from_fn(|mode| ticks[mode].max(earlier[mode]))
 }
 
 fn parsed<T>(root: &Root, path: &str, parse: fn(&str) -> Option<T>) -> Result<T, Failure> {
@@ -64,6 +79,10 @@ impl Kernel {
         samples.push_some(&OOM_KILLS, [], self.oom_kills);
         samples.push(&LOAD, [], self.load);
         samples.push_some(&CPUS, [], self.cpus);
+        for (mode, ticks) in MODES.into_iter().zip(self.cpu_ticks.into_iter().flatten()) {
+            let time = Duration::from_millis(ticks.saturating_mul(10));
+            samples.push(&CPU_TIME, [mode], time.as_secs_f64());
+        }
         samples.finish()
     }
 }

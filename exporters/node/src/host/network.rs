@@ -4,13 +4,12 @@ use std::path::Path;
 
 use gjallarhorn_host::root::Root;
 use gjallarhorn_metrics::Snapshot;
-use gjallarhorn_service::{Failure, bounded};
+use gjallarhorn_service::Failure;
 
-use super::SERIES_LIMIT;
 use super::families::{CARD, RECEIVED, SENT, SPEED};
+use super::{SERIES_LIMIT, attribute};
 
 const DIRECTORY: &str = "sys/class/net";
-const LIMIT_BYTES: usize = 256;
 
 pub(super) struct Card {
     pub(super) name: String,
@@ -36,10 +35,7 @@ fn card(root: &Root, name: String) -> Option<Card> {
     if name != "eth0" && !directory.join("device").exists() {
         return None;
     }
-    let attribute = |name: &str| {
-        let bytes = bounded::read_attribute(&directory.join(name), LIMIT_BYTES).ok()?;
-        Some(String::from_utf8_lossy(bytes.trim_ascii()).into_owned())
-    };
+    let attribute = |name: &str| attribute(&directory, name);
     Some(Card {
         name,
         address: attribute("address"),

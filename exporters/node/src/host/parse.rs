@@ -1,4 +1,4 @@
-//! Parsers for the files of `/proc` (proc(5)), and the choice of mounts. Pure functions.
+//! Parsers for the files of `/proc` (proc(5)) and `/sys`, and the choice of mounts. Pure functions.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -51,6 +51,35 @@ pub fn cpus(text: &str) -> Option<u64> {
         Some(u64::from(last.parse::<u16>().ok()?.checked_sub(first.parse().ok()?)?) + 1)
     };
     text.trim().split(',').map(count).sum()
+}
+
+/// The time of all CPUs in the first line of `stat`, in hundredths of a second: in programs, in the
+/// kernel, idle, idle while a disk works, and taken by a hypervisor.
+#[must_use]
+pub fn cpu_ticks(text: &str) -> Option<[u64; 5]> {
+    let sum = |columns: &[usize]| {
+        columns.iter().try_fold(0_u64, |sum, column| {
+            sum.checked_add(field(text, "cpu", *column)?)
+        })
+    };
+    // The time of guests, in the columns 9 and 10, is also in 1 and 2.
+    Some([
+        sum(&[1, 2])?,
+        sum(&[3, 6, 7])?,
+        sum(&[4])?,
+        sum(&[5])?,
+        sum(&[8])?,
+    ])
+}
+
+/// The bytes read, the bytes written and the busy milliseconds in `stat` of a block device
+/// (Documentation/block/stat.rst of the kernel).
+#[must_use]
+pub fn disk_counts(text: &str) -> Option<[u64; 3]> {
+    let count = |column| text.split_ascii_whitespace().nth(column)?.parse().ok();
+    // These sectors have 512 bytes on every disk.
+    let bytes = |column| u64::checked_mul(count(column)?, 512);
+    Some([bytes(2)?, bytes(6)?, count(9)?])
 }
 
 /// The mount points that HostDiskFull watches.

@@ -229,7 +229,89 @@ fn only_cards_are_counted_and_a_link_that_is_down_has_no_speed() {
     );
 }
 
+#[test]
+fn the_time_of_the_cpus_is_added_up_by_mode_and_never_falls() {
+    let machine = Machine::new();
+    let seconds = |stat: &str| {
+        let files = [&KERNEL[..], &[("proc/stat", stat)]].concat();
+        let mut samples = machine.samples(&files, "host_cpu_seconds_total{mode=");
+        samples.sort();
+        samples.join(" ").replace(['"', '}'], "")
+    };
+    assert_eq!(
+        seconds("cpu  100 200 400 800 1600 3200 6400 50 70 30\ncpu0 1 1 1 1 1 1 1 1 1 1\n"),
+        "idle 8 iowait 16 steal 0.5 system 100 user 3"
+    );
+    assert_eq!(
+        seconds("cpu  100 200 400 900 1599 3200 6400 50 70 30\n"),
+        "idle 9 iowait 16 steal 0.5 system 100 user 3"
+    );
+    assert_eq!(seconds("cpu  100 200 400\n"), "");
+    assert_eq!(machine.samples(&[], "host_load "), ["1.5"]);
+}
+
+#[test]
+fn only_whole_disks_are_counted() {
+    let stat = "  9 1 4 7  9 1 6 7  0 2500 14  0 0 0 0  0 0\n";
+    let files = [
+        ("sys/block/sda/device", ""),
+        ("sys/block/sda/hidden", "0\n"),
+        ("sys/block/sda/stat", stat),
+        ("sys/block/loop0/stat", stat),
+        ("sys/block/nvme0c0n1/device", ""),
+        ("sys/block/nvme0c0n1/hidden", "1\n"),
+        ("sys/block/nvme0c0n1/stat", stat),
+        ("sys/block/sdb/device", ""),
+        ("sys/block/sdb/stat", "9 1 4\n"),
+    ];
+    let mut samples = Machine::new().samples(&files, "host_disk_");
+    samples.sort();
+    assert_eq!(
+        samples,
+        [
+            r#"busy_seconds_total{device="sda"} 2.5"#,
+            r#"read_bytes_total{device="sda"} 2048"#,
+            r#"written_bytes_total{device="sda"} 3072"#
+        ]
+    );
+}
+
+#[test]
+fn the_temperature_is_that_of_the_hottest_sensor_of_the_cpu() {
+    let machine = Machine::new();
+    let celsius = |files: &[(&str, &str)]| machine.samples(files, "host_cpu_temperature_celsius ");
+    let disk = [
+        ("sys/class/hwmon/hwmon0/name", "drivetemp\n"),
+        ("sys/class/hwmon/hwmon0/temp1_input", "70000\n"),
+    ];
+    assert_eq!(celsius(&disk), [""; 0]);
+    assert_eq!(machine.stage.state_of("temperature", ""), Some("ok"));
+    let cpu = [
+        ("sys/class/hwmon/hwmon1/name", "coretemp\n"),
+        ("sys/class/hwmon/hwmon1/temp1_input", "41000\n"),
+        ("sys/class/hwmon/hwmon1/temp1_crit", "100000\n"),
+        ("sys/class/hwmon/hwmon1/temp2_input", "52500\n"),
+    ];
+    assert_eq!(celsius(&cpu), ["52.5"]);
+    let silent = [("sys/class/hwmon/hwmon1/temp2_input", "")];
+    assert_eq!(celsius(&silent), [""; 0]);
+}
+
 proptest! {
+    #[test]
+    fn no_tick_and_no_sector_is_lost(counts in prop::collection::vec(0..1_u64 << 54, 0..18)) {
+        let line: Vec<String> = counts.iter().map(u64::to_string).collect();
+        let line = line.join("  ");
+        prop_assert_eq!(
+            parse::cpu_ticks(&format!("cpu {line}")).map(|ticks| ticks.iter().sum::<u64>()),
+            counts.get(..8).map(|counts| counts.iter().sum())
+        );
+        prop_assert_eq!(
+            parse::disk_counts(&line),
+            counts.get(..10).map(|counts| [counts[2] * 512, counts[6] * 512, counts[9]])
+        );
+    }
+
     #[test]
     fn no_text_gives_an_impossible_number(text in "([0-9]{1,22}|[-, .\n]|inf|NaN|MemTotal: |MemAvailable: ){0,8}") {
         prop_assert!(parse::decimal(&text, 0).is_none_or(|value| (0.0..f64::INFINITY).contains(&value)));
