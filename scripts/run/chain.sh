@@ -158,7 +158,8 @@ prepare() { # FRESH: yes to delete the state of earlier runs
   say "Getting Prometheus and Alertmanager, if they are not in $GJALLARHORN_CACHE yet."
   tests/rig/peers/debian.sh prometheus >/dev/null
   tests/rig/peers/debian.sh prometheus-alertmanager >/dev/null
-  [ "$1" = no ] || rm -rf "$state"
+  # The rules would report the machines of the recorded house as gone.
+  if [ "$1" = yes ] || [ -d "$state/machines" ]; then rm -rf "$state"; fi
   mkdir -p "$state"/{exporter,router,alertmanager,prometheus}
   : >"$state/exporters.yml"
   [ -s "$state/token" ] || (umask 077; head -c 24 /dev/urandom | base64 >"$state/token")
