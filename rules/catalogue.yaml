@@ -26,8 +26,14 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_join(floor(100*host_aio_requests/host_aio_requests_max)>=<<percent>>,"alert_id","/","job","instance")
-        or gjallarhorn:current{alertname="AioExhausted"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
+        label_join(
+          # The fault.
+          floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="AioExhausted"}
+        and on (job, instance) (host_aio_requests and host_aio_requests_max)
       annotations:
         condition: floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>
   AlertmanagerNotSending:
@@ -38,7 +44,7 @@ alerts:
     - severity: warning
       wait: 900
       annotations:
-        description: Alertmanager has failed to deliver by {{$labels.integration}} for <<for_words>>. It keeps trying.
+        description: Alertmanager has failed to deliver by {{ $labels.integration }} for <<for_words>>. It keeps trying.
   ApiServerDown:
     set: essential
     file: microk8s
@@ -46,7 +52,24 @@ alerts:
     rules:
     - severity: warning
       wait: 300
-      observed: label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0 or min_over_time((max by(cluster,node)(quorum_api_server_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_api_server_ready))[15m:30s])>=5,"instance","$1","node","(.+)")and on(cluster)max_over_time(quorum_api_server_ready[3m])==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="ApiServerDown"}>=<<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>)),"alert_id","/","cluster","node")or(label_replace((gjallarhorn:current{alertname="ApiServerDown"}>=<<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="ApiServerDown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+      observed: |-
+        label_join(
+          # The fault.
+          label_replace(max by (cluster, node) (quorum_api_server_ready) == 0 or min_over_time((max by (cluster, node) (quorum_api_server_ready))[3m:30s]) == 0 and changes((max by (cluster, node) (quorum_api_server_ready))[15m:30s]) >= 5, "instance", "$1", "node", "(.+)")
+          # The only one of a small cluster may keep crashing too.
+          and on (cluster) max_over_time(quorum_api_server_ready[3m]) == 1
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+          # What keeps it firing.
+          or on (cluster, node) (label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)"))
+          and on (cluster, node) (gjallarhorn:held{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)),
+          "alert_id", "/", "cluster", "node"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="ApiServerDown"}
+        )
+        and on (cluster, node) (quorum_api_server_ready)
   AppDown:
     set: house
     file: kubernetes
@@ -54,12 +77,32 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas>0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas>0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled>0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
-        or(label_replace((gjallarhorn:current{alertname="AppDown"}>=<<for_seconds>> or gjallarhorn:current{alertname="AppDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="AppDown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))>0)
+        label_join(
+          # The fault.
+          max by (namespace, app) (
+            label_replace(kube_deployment_status_replicas_available == 0 and kube_deployment_spec_replicas > 0, "app", "$1", "deployment", "(.+)")
+            or label_replace(kube_statefulset_status_replicas_ready == 0 and kube_statefulset_replicas > 0, "app", "$1", "statefulset", "(.+)")
+            or label_replace(kube_daemonset_status_number_available == 0 and kube_daemonset_status_desired_number_scheduled > 0, "app", "$1", "daemonset", "(.+)")
+          ),
+          "alert_id", "/", "namespace", "app"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="AppDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="AppDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="AppDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="AppDown"}
+        )
+        and on (namespace, app) (
+          (
+            label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
+            or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
+            or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)")
+          ) > 0
+        )
       annotations:
         summary: |-
-          {{$labels.namespace}}/{{$labels.app}}: has been down for <<for_words>>{{with query (printf `topk(1,count by(reason)(kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}==1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
-          . Run kubectl -n {{$labels.namespace}} get pods
+          {{ $labels.namespace }}/{{ $labels.app }}: has been down for <<for_words>>
+          {{- with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app) }} ({{ (first .).Labels.reason }}){{ end -}}
+          . Run kubectl -n {{ $labels.namespace }} get pods
   AppOutOfMemory:
     set: house
     file: kubernetes
@@ -92,8 +135,28 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_join((sum by(asset,place)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset,place)backup_asset_fresh_copies{place="offsite"})<on(asset)group_left()max by(asset)(backup_asset_needed_offsite_copies))
-        or on(asset)(sum by(asset)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset)backup_asset_fresh_copies)<on(asset)max by(asset)(backup_asset_needed_copies)),"alert_id","/","asset","place")or(label_replace((gjallarhorn:current{alertname="BackupCopiesMissing"}>=<<for_seconds>> or gjallarhorn:current{alertname="BackupCopiesMissing"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupCopiesMissing"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupCopiesMissing"}<360,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupCopiesMissing"})and on(asset)backup_asset_fresh_copies and on(asset)backup_asset_needed_copies
+        label_join(
+          # The fault.
+          (
+            sum by (asset, place) (max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h])
+            unless (last_over_time(backup_asset_fresh_copies[1h]) and on () up unless on (job, instance) up)) and on (asset, place) backup_asset_fresh_copies{place="offsite"})
+            < on (asset) group_left () max by (asset) (backup_asset_needed_offsite_copies)
+          )
+          or on (asset)
+          (
+            sum by (asset) (max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h])
+            unless (last_over_time(backup_asset_fresh_copies[1h]) and on () up unless on (job, instance) up)) and on (asset) backup_asset_fresh_copies)
+            < on (asset) max by (asset) (backup_asset_needed_copies)
+          ),
+          "alert_id", "/", "asset", "place"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="BackupCopiesMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupCopiesMissing"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupCopiesMissing"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"}
+        )
+        and on (asset) backup_asset_fresh_copies
+        and on (asset) backup_asset_needed_copies
   BackupCopyExpiring:
     set: essential
     file: backup
@@ -114,8 +177,14 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join(floor(((backup_data_expiry_timestamp_seconds>0)-time())/86400)<<<days>>,"alert_id","/","job","instance","type","data")
-        or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
+        label_join(
+          # The fault.
+          floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < <<days>>,
+          "alert_id", "/", "job", "instance", "type", "data"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupCopyExpiring"}
+        and on (job, instance, type, data) (backup_data_expiry_timestamp_seconds and on (job, instance, type, data) backup_data_state{state="covered"} == 1)
       annotations:
         condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < <<days>>
   BackupCoverageUnknown:
@@ -142,7 +211,19 @@ alerts:
     rules:
     - severity: warning
       wait: 900
-      observed: label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds<3600 or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)(gjallarhorn:held{alertname="BackupDataDropped"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupDataDropped"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupDataDropped"}and <<fired>>)),"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+      observed: |-
+        label_join(
+          # The fault.
+          backup_data_state{state="dropped"} == 1
+          unless on (job, instance, target) time() - backup_removed_timestamp_seconds < 3600
+          # What keeps it firing.
+          or on (job, instance, type, data) (backup_data_state{state=~"none|dropped|late"} == 1)
+          and on (job, instance, type, data) (gjallarhorn:held{alertname="BackupDataDropped"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupDataDropped"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupDataDropped"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "type", "data"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupDataDropped"}
+        and on (job, instance, type, data) (backup_data_state{state="covered"} == 1)
   BackupEmpty:
     set: essential
     file: backup
@@ -153,7 +234,25 @@ alerts:
     rules:
     - severity: critical
       wait: 0
-      observed: label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupEmpty"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupEmpty"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupEmpty"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
+      observed: |-
+        label_join(
+          # The fault.
+          (backup_last_files == 0 or backup_last_size_bytes == 0)
+          and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
+          # What keeps it firing.
+          or on (job, instance, target, item) (
+            gjallarhorn:last{alertname="BackupEmpty"}
+            and on (job, instance, target, item) backup_last_result{result=~"partial|failed"} == 1
+          )
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupEmpty"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupEmpty"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupEmpty"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupEmpty"}
+        and on (job, instance, target, item) (
+          (backup_last_files or backup_last_size_bytes)
+          and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
+        )
   BackupForgotten:
     set: essential
     file: backup
@@ -194,10 +293,41 @@ alerts:
     rules:
     - severity: critical
       wait: 300
-      observed: label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total>0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupLost",severity="critical"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="critical"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
+      observed: |-
+        label_join(
+          # The fault.
+          backup_last_success_timestamp_seconds == 0
+          and on (job, instance, target, item) backup_lost_total > 0
+          unless on (job, instance, target, item) gjallarhorn:term:unscheduled
+          # What keeps it firing.
+          or on (job, instance, target, item) (backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) gjallarhorn:term:unscheduled)
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupLost",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupLost",severity="critical"}
+        and on (job, instance, target, item) (backup_last_success_timestamp_seconds > 0)
     - severity: warning
       wait: 300
-      observed: label_join(increase(backup_lost_total[1d])>0 and on(job,instance,target,item)backup_last_success_timestamp_seconds>0 or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",<<critical>>})and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupLost",severity="warning"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
+      observed: |-
+        label_join(
+          # The fault.
+          increase(backup_lost_total[1d]) > 0
+          and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+          # What keeps it firing.
+          or on (job, instance, target, item) (
+            backup_last_success_timestamp_seconds == 0
+            unless on (job, instance, target, item) ALERTS{alertname="BackupLost",<<critical>>}
+          )
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupLost",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="warning"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupLost",severity="warning"}
+        and on (job, instance, target, item) (
+          backup_lost_total
+          and on (job, instance, target, item) backup_last_success_timestamp_seconds
+        )
   BackupMissing:
     set: essential
     file: backup
@@ -206,8 +336,17 @@ alerts:
     - severity: info
       wait: 900
       observed: |-
-        label_join(backup_data_state{state="none"}==1
-        or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)(gjallarhorn:held{alertname="BackupMissing"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupMissing"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupMissing"}and <<fired>>)),"alert_id","/","job","instance","type","data")or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
+        label_join(
+          # The fault.
+          backup_data_state{state="none"} == 1
+          # What keeps it firing.
+          or on (job, instance, type, data) (backup_data_state{state=~"none|dropped|late"} == 1)
+          and on (job, instance, type, data) (gjallarhorn:held{alertname="BackupMissing"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupMissing"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupMissing"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "type", "data"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupMissing"}
+        and on (job, instance, type, data) (backup_data_state{state="covered"} == 1)
   BackupNeverSucceeded:
     set: essential
     file: backup
@@ -218,7 +357,30 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
-      observed: label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupNeverSucceeded"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupNeverSucceeded"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupNeverSucceeded"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0)
+      observed: |-
+        label_join(
+          # The fault.
+          time() - backup_first_seen_timestamp_seconds
+          and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
+          and on (job, instance, target, item) backup_deadline_timestamp_seconds
+          unless on (job, instance, target, item) backup_paused == 1
+          and on (job, instance, target, item) backup_lost_total == 0
+          and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
+          unless on (job, instance, target, item) gjallarhorn:term:told_as_missing
+          # What keeps it firing.
+          or on (job, instance, target, item) (
+            time() - backup_first_seen_timestamp_seconds
+            and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
+            and on (job, instance, target, item) backup_deadline_timestamp_seconds
+            unless on (job, instance, target, item) backup_paused == 1
+            unless on (job, instance, target, item) gjallarhorn:term:told_as_missing
+          )
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupNeverSucceeded"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupNeverSucceeded"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupNeverSucceeded"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupNeverSucceeded"}
+        and on (job, instance, target, item) (backup_last_success_timestamp_seconds > 0)
   BackupNotReadBack:
     set: essential
     file: backup
@@ -240,7 +402,27 @@ alerts:
     rules:
     - severity: critical
       wait: 3600
-      observed: label_join(time()-(backup_last_success_timestamp_seconds>0)and on(job,instance,target,item)backup_deadline_timestamp_seconds<time()unless on(job,instance,target,item)backup_paused==1 or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupOverdue"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupOverdue"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupOverdue"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds>0 and on(job,instance,target,item)backup_deadline_timestamp_seconds>=time())
+      observed: |-
+        label_join(
+          # The fault.
+          time() - (backup_last_success_timestamp_seconds > 0)
+          and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
+          unless on (job, instance, target, item) backup_paused == 1
+          # What keeps it firing.
+          or on (job, instance, target, item) (
+            gjallarhorn:last{alertname="BackupOverdue"}
+            and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
+            unless on (job, instance, target, item) backup_paused == 1
+          )
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupOverdue"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupOverdue"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupOverdue"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupOverdue"}
+        and on (job, instance, target, item) (
+          backup_last_success_timestamp_seconds > 0
+          and on (job, instance, target, item) backup_deadline_timestamp_seconds >= time()
+        )
   BackupPartMissing:
     set: essential
     file: backup
@@ -273,7 +455,16 @@ alerts:
     rules:
     - severity: warning
       wait: 0
-      observed: label_join(time()-backup_deadline_timestamp_seconds><<days>>*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
+      observed: |-
+        label_join(
+          # The fault.
+          time() - backup_deadline_timestamp_seconds > <<days>> * 86400
+          and on (job, instance, target, item) backup_paused == 1,
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupPaused"}
+        and on (job, instance, target, item) (backup_paused and on (job, instance, target, item) backup_deadline_timestamp_seconds)
       annotations:
         condition: time() - backup_deadline_timestamp_seconds > <<days>> * 86400 and on (job, instance, target, item) backup_paused == 1
   BackupPoolUnknown:
@@ -287,8 +478,17 @@ alerts:
     - severity: info
       wait: 3600
       observed: |-
-        label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-        or(label_replace((gjallarhorn:current{alertname="BackupPoolUnknown"}>=<<for_seconds>> or gjallarhorn:current{alertname="BackupPoolUnknown"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupPoolUnknown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"}<600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+        label_join(
+          # The fault.
+          count by (job, instance, target) (backup_data_state{reason="storage"}),
+          "alert_id", "/", "job", "instance", "target"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="BackupPoolUnknown"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupPoolUnknown"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupPoolUnknown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}
+        )
+        and on (job, instance, target) (backup_data_state unless on (job, instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)
   BackupScheduleRemoved:
     set: essential
     file: backup
@@ -299,7 +499,19 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
-      observed: label_join(time()-backup_removed_timestamp_seconds<2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds<2*86400)and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupScheduleRemoved"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupScheduleRemoved"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupScheduleRemoved"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
+      observed: |-
+        label_join(
+          # The fault.
+          time() - backup_removed_timestamp_seconds < 2 * 86400
+          and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}
+          # What keeps it firing.
+          or on (job, instance, target, item) (time() - backup_removed_timestamp_seconds < 2 * 86400)
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupScheduleRemoved"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupScheduleRemoved"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupScheduleRemoved"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupScheduleRemoved"}
+        and on (job, instance, target, item) (backup_deadline_timestamp_seconds)
   BackupShrunk:
     set: essential
     file: backup
@@ -322,8 +534,24 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(floor(100*((backup_last_files>0)/(backup_usual_files>0)<=(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0)or(backup_last_files>0)/(backup_usual_files>0)))<<<percent>>
-        or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)(gjallarhorn:held{alertname="BackupShrunk"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupShrunk"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupShrunk"}and <<fired>>)),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files>0)/(backup_usual_files>0)or(backup_last_size_bytes>0)/(backup_usual_size_bytes>0))
+        label_join(
+          # The fault.
+          floor(100 * (
+            (backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
+            or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
+            or (backup_last_files > 0) / (backup_usual_files > 0)
+          )) < <<percent>>
+          # What keeps it firing.
+          or on (job, instance, target, item) (
+            gjallarhorn:last{alertname="BackupShrunk"}
+            and on (job, instance, target, item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)
+          )
+          and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupShrunk"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupShrunk"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupShrunk"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupShrunk"}
+        and on (job, instance, target, item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
       annotations:
         condition: 100 * backup_last_files / backup_usual_files < <<percent>> or 100 * backup_last_size_bytes / backup_usual_size_bytes < <<percent>>
   BackupSpaceLow:
@@ -337,8 +565,30 @@ alerts:
     - severity: warning
       wait: 21600
       observed: |-
-        label_join(backup_free_bytes
-        <on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))and on(job,instance,target)(gjallarhorn:held{alertname="BackupSpaceLow"}>=<<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow"}and on(alert_id)(gjallarhorn:alert:open{alertname="BackupSpaceLow"}and <<fired>>)),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))
+        label_join(
+          # The fault.
+          backup_free_bytes
+          < on (job, instance, target) group_left ()
+          0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
+          # What keeps it firing.
+          or on (job, instance, target) (
+            backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (
+              last_over_time(backup_free_bytes[1h] offset 7d) or on (job, instance, target)
+              0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
+            )
+          )
+          and on (job, instance, target) (gjallarhorn:held{alertname="BackupSpaceLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupSpaceLow"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "target"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupSpaceLow"}
+        and on (job, instance, target) (
+          backup_free_bytes
+          and on (job, instance, target) max by (job, instance, target) (
+            last_over_time(backup_free_bytes[1h] offset 7d) or on (job, instance, target)
+            0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
+          )
+        )
   BackupStaleLock:
     set: optional
     file: backup
@@ -412,8 +662,14 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(floor((time()-backup_verified_timestamp_seconds)/86400)>=<<days>>,"alert_id","/","job","instance","target","item")
-        or gjallarhorn:current{alertname="BackupVerifyOverdue"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
+        label_join(
+          # The fault.
+          floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>,
+          "alert_id", "/", "job", "instance", "target", "item"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="BackupVerifyOverdue"}
+        and on (job, instance, target, item) (backup_verified_timestamp_seconds)
       annotations:
         condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>
   BackupWatchedTwice:
@@ -448,16 +704,32 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400)<<<days>>,"alert_id","/","cluster","file")
-        or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d])<time()+<<days>>*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
+        label_join(
+          # The fault.
+          floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>,
+          "alert_id", "/", "cluster", "file"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="CertExpiring"}
+        and on (cluster, file) (
+          quorum_certificate_not_after_timestamp_seconds
+          # A node that is switched off still has its certificate. One that became a worker no longer uses it.
+          unless on (cluster, file) (
+            last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + <<days>> * 86400
+            and on (job, instance) up unless on (instance) quorum_certificate_not_after_timestamp_seconds
+          )
+        )
       annotations:
         action: |-
-          {{with query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+<<days>>*86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
-          On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
+          {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
+          On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+          {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
+          {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
         condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>
         summary: |-
-          {{$nodes:=query (printf `min by(instance)(quorum_certificate_not_after_timestamp_seconds{cluster=%q}and on(file)label_replace(vector(1),"file",%q,"",""))<time()+<<days>>*86400` $labels.cluster $labels.file) -}}
-          {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
+          {{ $nodes := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) -}}
+          {{ $labels.cluster }}: {{ $labels.file }}
+          {{- with $nodes }}{{ if eq (len .) 1 }} on {{ stripPort (first .).Labels.instance }}{{ else }} on {{ len . }} nodes{{ end }}{{ end }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value }} days{{ end }}. Renew it
   CertMismatch:
     set: optional
     file: quorum
@@ -483,8 +755,14 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_join(max by(exported_namespace,namespace,name)(time()-certmanager_certificate_renewal_timestamp_seconds)><<seconds>>,"alert_id","/","exported_namespace","namespace","name")
-        or gjallarhorn:current{alertname="CertificateNotRenewed"}and on(exported_namespace,namespace,name)(certmanager_certificate_renewal_timestamp_seconds)
+        label_join(
+          # The fault.
+          max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>,
+          "alert_id", "/", "exported_namespace", "namespace", "name"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="CertificateNotRenewed"}
+        and on (exported_namespace, namespace, name) (certmanager_certificate_renewal_timestamp_seconds)
       annotations:
         condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>
   ClusterDnsFailing:
@@ -512,7 +790,19 @@ alerts:
     rules:
     - severity: warning
       wait: 600
-      observed: label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))><<percent>> and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))><<per_second>>,"alert_id","/")or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total and on()coredns_dns_responses_total offset 3m)
+      observed: |-
+        label_join(
+          # The fault.
+          100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>>
+          and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>,
+          "alert_id", "/"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ClusterDnsFailing"}
+        and on () (
+          coredns_dns_responses_total
+          and on () coredns_dns_responses_total offset 3m
+        )
       annotations:
         condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>> and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>
   ConfigRejected:
@@ -555,7 +845,20 @@ alerts:
     rules:
     - severity: warning
       wait: 180
-      observed: label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0 and max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1 or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()(gjallarhorn:held{alertname="DnsDown"}>=<<for_seconds>> or gjallarhorn:held{alertname="DnsDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="DnsDown"}and <<fired>>)),"alert_id","/")or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
+      observed: |-
+        label_join(
+          # The fault.
+          max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
+          and
+          max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
+          # What keeps it firing.
+          or on () (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0)
+          and on () (gjallarhorn:held{alertname="DnsDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="DnsDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="DnsDown"} and <<fired>>)),
+          "alert_id", "/"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="DnsDown"}
+        and on () (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
   DomainNotTolerated:
     set: optional
     file: quorum
@@ -581,8 +884,14 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=<<percent>>,"alert_id","/","job","instance")
-        or gjallarhorn:current{alertname="DqliteCpuHigh"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<<<percent>>)
+        label_join(
+          # The fault.
+          floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="DqliteCpuHigh"}
+        and on (job, instance) (100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < <<percent>>)
       annotations:
         condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>
   EccCorrected:
@@ -603,8 +912,20 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))><<errors>>,"alert_id","/","job","instance")
-        or(label_replace((gjallarhorn:current{alertname="EccCorrected"}>=<<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)(gjallarhorn:alert:open{alertname="EccCorrected"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
+        label_join(
+          # The fault.
+          floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3600, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="EccCorrected"}
+        )
+        and on (job, instance) (
+          node_edac_correctable_errors_total
+          and on (job, instance) node_edac_correctable_errors_total offset 15m
+        )
       annotations:
         condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>
   EccNotReported:
@@ -622,8 +943,20 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))>0,"alert_id","/","job","instance")
-        or(label_replace((gjallarhorn:current{alertname="EccUncorrected"}>=<<for_seconds>> or gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)(gjallarhorn:alert:open{alertname="EccUncorrected"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"}<3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
+        label_join(
+          # The fault.
+          sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="EccUncorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccUncorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccUncorrected"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="EccUncorrected"}
+        )
+        and on (job, instance) (
+          node_edac_uncorrectable_errors_total
+          and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
+        )
   EtcdAlarm:
     set: essential
     file: quorum
@@ -631,8 +964,17 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
-        or(label_replace((gjallarhorn:current{alertname="EtcdAlarm"}>=<<for_seconds>> or gjallarhorn:current{alertname="EtcdAlarm"}and on(alert_id)(gjallarhorn:alert:open{alertname="EtcdAlarm"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+        label_join(
+          # The fault.
+          max by (cluster, alarm) (quorum_alarm) == 1,
+          "alert_id", "/", "cluster", "alarm"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="EtcdAlarm"} >= <<for_seconds>> or gjallarhorn:current{alertname="EtcdAlarm"} and on (alert_id) (gjallarhorn:alert:open{alertname="EtcdAlarm"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="EtcdAlarm"}
+        )
+        and on (cluster, alarm) (quorum_alarm)
   ExporterDown:
     set: essential
     file: watching
@@ -640,14 +982,55 @@ alerts:
     rules:
     - severity: critical
       wait: 600
-      observed: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)(last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="critical"}>=<<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="critical"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
+      observed: |-
+        label_join(
+          # The fault.
+          up{job=~".*gjallarhorn-exporter.*"} == 0
+          and on (job, instance)
+          (
+            last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
+            or on (instance)
+            (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
+          )
+          # What keeps it firing.
+          or on (job, instance) (up{job=~".*gjallarhorn-exporter.*"} == 0)
+          and on (job, instance) (gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ExporterDown",severity="critical"}
+        and on (job, instance) (up{job=~".*gjallarhorn-exporter.*"})
       annotations:
-        description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
+        description: '{{ if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
     - severity: warning
       wait: 600
-      observed: label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless(up{job=~".*gjallarhorn-exporter-(quorum|backup)"}and on(instance)up{job=~".*gjallarhorn-exporter"}==0)unless on(job,instance)gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")or absent(up{job=~".*gjallarhorn-exporter.*"})or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",<<critical>>})and on(job,instance)(gjallarhorn:held{alertname="ExporterDown",severity="warning"}>=<<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
+      observed: |-
+        label_join(
+          # The fault.
+          up{job=~".*gjallarhorn-exporter.*"} == 0
+          unless (up{job=~".*gjallarhorn-exporter-(quorum|backup)"} and on (instance) up{job=~".*gjallarhorn-exporter"} == 0)
+          unless on (job, instance)
+          gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
+          unless on (instance)
+          label_replace(
+            max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
+            "instance", "$1", "node", "(.+)"
+          )
+          or
+          absent(up{job=~".*gjallarhorn-exporter.*"})
+          # What keeps it firing.
+          or on (job, instance) (
+            up{job=~".*gjallarhorn-exporter.*"} == 0
+            unless on (job, instance) ALERTS{alertname="ExporterDown",<<critical>>}
+          )
+          and on (job, instance) (gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"} and on (alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ExporterDown",severity="warning"}
+        and on (job, instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
       annotations:
-        description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
+        description: '{{ if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
   FluxStuck:
     set: house
     file: gitops
@@ -655,8 +1038,25 @@ alerts:
     - severity: warning
       wait: 1800
       observed: |-
-        label_join(group by(exported_namespace,name)(flux_resource_info{ready="False",suspended!="True"}or gotk_resource_info{ready="False",suspended!="true"})
-        or on(exported_namespace,name)(group by(exported_namespace,name)(flux_resource_info{ready="Unknown",suspended!="True"}or gotk_resource_info{ready="Unknown",suspended!="true"}))and on(exported_namespace,name)(gjallarhorn:held{alertname="FluxStuck"}>=<<for_seconds>> or gjallarhorn:held{alertname="FluxStuck"}and on(alert_id)(gjallarhorn:alert:open{alertname="FluxStuck"}and <<fired>>)),"alert_id","/","exported_namespace","name")or gjallarhorn:current{alertname="FluxStuck"}and on(exported_namespace,name)(flux_resource_info{ready="True"}or gotk_resource_info{ready="True"})
+        label_join(
+          # The fault.
+          group by (exported_namespace, name) (
+            flux_resource_info{ready="False",suspended!="True"}
+            or gotk_resource_info{ready="False",suspended!="true"}
+          )
+          # What keeps it firing.
+          or on (exported_namespace, name) (
+            group by (exported_namespace, name) (
+              flux_resource_info{ready="Unknown",suspended!="True"}
+              or gotk_resource_info{ready="Unknown",suspended!="true"}
+            )
+          )
+          and on (exported_namespace, name) (gjallarhorn:held{alertname="FluxStuck"} >= <<for_seconds>> or gjallarhorn:held{alertname="FluxStuck"} and on (alert_id) (gjallarhorn:alert:open{alertname="FluxStuck"} and <<fired>>)),
+          "alert_id", "/", "exported_namespace", "name"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="FluxStuck"}
+        and on (exported_namespace, name) (flux_resource_info{ready="True"} or gotk_resource_info{ready="True"})
   GatewayDown:
     set: essential
     file: house
@@ -670,25 +1070,80 @@ alerts:
     rules:
     - severity: warning
       wait: 720
-      observed: label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)(gjallarhorn:held{alertname="GhostMember"}>=<<for_seconds>> or gjallarhorn:held{alertname="GhostMember"}and on(alert_id)(gjallarhorn:alert:open{alertname="GhostMember"}and <<fired>>)),"alert_id","/","cluster","node")or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
+      observed: |-
+        label_join(
+          # The fault.
+          label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
+          and on (cluster, node) quorum_member_info{role!="voter"} == 1
+          # What keeps it firing.
+          or on (cluster, node) (
+            label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
+            and on (cluster, node) quorum_member_info
+          )
+          and on (cluster, node) (gjallarhorn:held{alertname="GhostMember"} >= <<for_seconds>> or gjallarhorn:held{alertname="GhostMember"} and on (alert_id) (gjallarhorn:alert:open{alertname="GhostMember"} and <<fired>>)),
+          "alert_id", "/", "cluster", "node"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="GhostMember"}
+        and on (cluster, node) (quorum_peer_up and on (cluster, node) quorum_member_info)
       annotations:
         summary: |-
-          {{$labels.cluster}}: member {{$labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
-          is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for <<for_words>>. Start it, or remove it if it no longer exists{{end}}
+          {{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
+          is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address
+          {{- else if eq . "log_gap" }}has a gap in its log
+          {{- else if eq . "files_damaged" }}has damaged files
+          {{- else if eq . "disk_full" }}has a full disk
+          {{- else if eq . "certificate_expired" }}has an expired cluster.crt
+          {{- else if eq . "low_memory" }}has too little memory
+          {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook
+          {{- else }}has not responded for <<for_words>>. Start it, or remove it if it no longer exists{{ end }}
   HaNotEnabled:
     set: essential
     file: quorum
     rules:
     - severity: warning
       wait: 900
-      observed: label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members)))>=2 or quorum_worker_info)or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters)<3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)(gjallarhorn:held{alertname="HaNotEnabled"}>=<<for_seconds>> or gjallarhorn:held{alertname="HaNotEnabled"}and on(alert_id)(gjallarhorn:alert:open{alertname="HaNotEnabled"}and <<fired>>)),"alert_id","/","cluster")or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster) (quorum_ha) == 0
+          and on (cluster) max by (cluster) (quorum_voters) < 3
+          and on (cluster) (
+            max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2
+            or quorum_worker_info
+          )
+          # What keeps it firing.
+          or on (cluster) (
+            max by (cluster) (quorum_ha) == 0
+            and on (cluster) max by (cluster) (quorum_voters) < 3
+            and on (cluster) (last_over_time(quorum_worker_info[1d]) unless on (cluster, node) quorum_own_member_info)
+          )
+          and on (cluster) (gjallarhorn:held{alertname="HaNotEnabled"} >= <<for_seconds>> or gjallarhorn:held{alertname="HaNotEnabled"} and on (alert_id) (gjallarhorn:alert:open{alertname="HaNotEnabled"} and <<fired>>)),
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HaNotEnabled"}
+        and on (cluster) (quorum_ha and on (cluster) quorum_voters and on (cluster) quorum_members)
   HaStatusLies:
     set: essential
     file: quorum
     rules:
     - severity: warning
       wait: 600
-      observed: label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")or(label_replace((gjallarhorn:current{alertname="HaStatusLies"}>=<<for_seconds>> or gjallarhorn:current{alertname="HaStatusLies"}and on(alert_id)(gjallarhorn:alert:open{alertname="HaStatusLies"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster) (quorum_ha_reported) == 1
+          and on (cluster)
+          max by (cluster) (quorum_ha) == 0,
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="HaStatusLies"} >= <<for_seconds>> or gjallarhorn:current{alertname="HaStatusLies"} and on (alert_id) (gjallarhorn:alert:open{alertname="HaStatusLies"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="HaStatusLies"}
+        )
+        and on (cluster) (quorum_ha_reported and on (cluster) quorum_ha)
   HostClockNotSynced:
     set: house
     file: hosts
@@ -724,13 +1179,40 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_join((min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1-<<percent>>/100)<<<gibibytes>>
-        or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:counted/2^30 and gjallarhorn:term:free_part<1.1*(1-<<percent>>/100))<1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+        label_join(
+          # The fault.
+          (
+            min by (job, instance, device) (
+              gjallarhorn:term:counted / 2^30
+              and gjallarhorn:term:free_part < 1 - <<percent>> / 100
+            ) < <<gibibytes>>
+            # What keeps it firing.
+            or on (job, instance, device) (
+              min by (job, instance, device) (
+                gjallarhorn:term:counted / 2^30
+                and gjallarhorn:term:free_part < 1.1 * (1 - <<percent>> / 100)
+              ) < 1.1 * <<gibibytes>>
+            )
+            and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and <<fired>>))
+          )
+          * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}
+            or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
+            or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
+            or gjallarhorn:term:mounts
+          ) ^ 0,
+          "alert_id", "/", "job", "instance", "device"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"}
+        and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
+        or gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
       annotations:
         condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - <<percent>> / 100
         summary: |-
-          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels =.Labels}}{{end -}}
-          {{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}more than <<percent>>% full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_group="gjallarhorn-hosts",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+          {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
+          {{- else }}more than <<percent>>% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
   HostDiskFull:
     set: essential
     file: hosts
@@ -759,8 +1241,37 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<<<percent_free>>/100)<<<gibibytes>>
-        or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part<1.1*<<percent_free>>/100)<1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")or(label_replace((gjallarhorn:current{alertname="HostDiskFull"}>=<<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="HostDiskFull"}<60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HostDiskFull"})and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
+        label_join(
+          # The fault.
+          (
+            min by (job, instance, device) (
+              gjallarhorn:term:system_space / 2^30
+              and gjallarhorn:term:free_part < <<percent_free>> / 100
+            ) < <<gibibytes>>
+            # What keeps it firing.
+            or on (job, instance, device) (
+              min by (job, instance, device) (
+                gjallarhorn:term:system_space / 2^30
+                and gjallarhorn:term:free_part < 1.1 * <<percent_free>> / 100
+              ) < 1.1 * <<gibibytes>>
+            )
+            and on (job, instance, device) (gjallarhorn:held{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>))
+          )
+          * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
+            or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
+            or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
+            or gjallarhorn:term:mounts
+          ) ^ 0,
+          "alert_id", "/", "job", "instance", "device"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="HostDiskFull"} < 60, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="HostDiskFull"}
+        )
+        and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:free_part)
+        or gjallarhorn:current{alertname="HostDiskFull"} and on (job, instance, device, alert_subject) gjallarhorn:term:free_part
       annotations:
         condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < <<gibibytes>> * 2^30 and 100 * gjallarhorn:term:free_part < <<percent_free>>
   HostDiskMissing:
@@ -795,7 +1306,22 @@ alerts:
     rules:
     - severity: warning
       wait: 1800
-      observed: label_join((100*min by(job,instance,device)(gjallarhorn:term:inodes)<<<percent>>)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes or gjallarhorn:term:mounts or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:inodes)or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}and on(job,instance,device,alert_subject)gjallarhorn:term:inodes
+      observed: |-
+        label_join(
+          # The fault.
+          (100 * min by (job, instance, device) (gjallarhorn:term:inodes) < <<percent>>)
+          * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (
+            1, gjallarhorn:term:mounts * 4 and on (job, instance, alert_subject) gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}
+            or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
+            or gjallarhorn:term:mounts * 2 and on (device, mountpoint) host_filesystem_size_bytes
+            or gjallarhorn:term:mounts or 0 * node_filesystem_files
+          ) ^ 0,
+          "alert_id", "/", "job", "instance", "device"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"}
+        and on (job, instance, alert_subject) (gjallarhorn:term:mounts and on (job, instance, device) gjallarhorn:term:inodes)
+        or gjallarhorn:current{alertname="HostInodesLow",alert_group="gjallarhorn-hosts"} and on (job, instance, device, alert_subject) gjallarhorn:term:inodes
       annotations:
         condition: 100 * host_filesystem_files_free / host_filesystem_files < <<percent>>
   HostLinkSlow:
@@ -806,8 +1332,30 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000
-        or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)/125000<=max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"}<6*86400))and on(job,instance,device)(gjallarhorn:held{alertname="HostLinkSlow"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostLinkSlow"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostLinkSlow"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))^0,"alert_id","/","job","instance","device")or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0))or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})>0)
+        label_join(
+          # The fault.
+          (
+            max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0) / 125000 < (
+              max by (job, instance, device) (
+                label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)") * on (job, instance, alert_subject) group_left () max by (job, instance, alert_subject) (
+                  max_over_time((label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)") * on (job, instance, device) group_left () max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0))[7d:15m])
+                )
+              )
+              or max by (job, instance, device) (
+                max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]) or max_over_time(host_network_speed_bytes[7d])
+              )
+            ) / 125000
+            # What keeps it firing.
+            or on (job, instance, device) (max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0) / 125000 <= max by (job, instance, device) (gjallarhorn:last{alertname="HostLinkSlow"} and gjallarhorn:held{alertname="HostLinkSlow"} < 6 * 86400))
+            and on (job, instance, device) (gjallarhorn:held{alertname="HostLinkSlow"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostLinkSlow"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostLinkSlow"} and <<fired>>))
+          )
+          * on (job, instance, device) group_left (alert_subject) topk by (job, instance, device) (1, label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)") or 0 * max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0)) ^ 0,
+          "alert_id", "/", "job", "instance", "device"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostLinkSlow"}
+        and on (job, instance, alert_subject) (label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)") and on (job, instance, device) max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0))
+        or gjallarhorn:current{alertname="HostLinkSlow"} and on (job, instance, device, alert_subject) max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0)
   HostMemoryLimitReached:
     set: house
     file: hosts
@@ -834,8 +1382,20 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes))<<<percent>>,"alert_id","/","job","instance")
-        or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
+        label_join(
+          # The fault.
+          100 * (max by (job, instance) (host_memory_usable_bytes / host_memory_size_bytes) or (
+            max by (job, instance) (node_memory_MemAvailable_bytes)
+            + (
+              max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0))
+              or 0 * max by (job, instance) (node_memory_MemAvailable_bytes)
+            )
+          ) / max by (job, instance) (node_memory_MemTotal_bytes)) < <<percent>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostMemoryLow"}
+        and on (job, instance) (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
       annotations:
         condition: 100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes) < <<percent>>
   HostOutOfMemory:
@@ -863,8 +1423,19 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m]))>=<<reboots>>,"alert_id","/","job","instance")
-        or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
+        label_join(
+          # The fault.
+          max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= <<reboots>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostRebootLoop"}
+        and on (job, instance) (
+          host_boot_age_seconds
+          and on (job, instance) host_boot_age_seconds offset 15m
+          or node_time_seconds and node_boot_time_seconds
+          and on (job, instance) node_boot_time_seconds offset 15m
+        )
       annotations:
         condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= <<reboots>>
   HostTooHot:
@@ -887,8 +1458,31 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_join((max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-<<degrees_below>>)
-        or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius>=on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius>40)<130)-<<degrees_below>>-3))and on(job,instance,chip)(gjallarhorn:held{alertname="HostTooHot"}>=<<for_seconds>> or gjallarhorn:held{alertname="HostTooHot"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostTooHot"}and <<fired>>)))*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+        label_join(
+          # The fault.
+          (
+            max by (job, instance, chip) (
+              node_hwmon_temp_celsius
+              >= on (job, instance, chip, sensor) group_left ()
+              min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>
+            )
+            # What keeps it firing.
+            or on (job, instance, chip) (
+              max by (job, instance, chip) (
+                node_hwmon_temp_celsius
+                >= on (job, instance, chip, sensor) group_left ()
+                min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3
+              )
+            )
+            and on (job, instance, chip) (gjallarhorn:held{alertname="HostTooHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostTooHot"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostTooHot"} and <<fired>>))
+          )
+          * on (job, instance, chip) group_left (alert_subject) topk by (job, instance, chip) (1, label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,
+          "alert_id", "/", "job", "instance", "chip"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostTooHot"}
+        and on (job, instance, alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)") and on (job, instance, chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
+        or gjallarhorn:current{alertname="HostTooHot"} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
       annotations:
         condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>)
   HostUnitFailed:
@@ -918,7 +1512,20 @@ alerts:
     rules:
     - severity: warning
       wait: 300
-      observed: label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0 unless max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0 or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()(gjallarhorn:held{alertname="InternetDown"}>=<<for_seconds>> or gjallarhorn:held{alertname="InternetDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="InternetDown"}and <<fired>>)),"alert_id","/")or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
+      observed: |-
+        label_join(
+          # The fault.
+          max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
+          unless
+          max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+          # What keeps it firing.
+          or on () (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0)
+          and on () (gjallarhorn:held{alertname="InternetDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="InternetDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="InternetDown"} and <<fired>>)),
+          "alert_id", "/"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="InternetDown"}
+        and on () (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
   KubeNodeDown:
     set: house
     file: kubernetes
@@ -933,7 +1540,22 @@ alerts:
     rules:
     - severity: warning
       wait: 720
-      observed: label_join(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on(node)(last_over_time(kube_pod_info[1h])and on(namespace,pod)(last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h])and on(namespace,persistentvolumeclaim)(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""})))or on(node)(label_replace(max by(node)(kube_node_spec_unschedulable)==1,"instance","$1","node","(.+)")and on()(kube_pod_spec_volumes_persistentvolumeclaims_info and on(namespace,pod)kube_pod_info{node=""}))and on(node)(gjallarhorn:held{alertname="KubeNodeDrained"}>=<<for_seconds>> or gjallarhorn:held{alertname="KubeNodeDrained"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubeNodeDrained"}and <<fired>>)),"alert_id","/","node")or gjallarhorn:current{alertname="KubeNodeDrained"}and on(node)(kube_node_spec_unschedulable==0 or kube_node_spec_unschedulable and on()kube_pod_info and on()kube_pod_spec_volumes_persistentvolumeclaims_info)
+      observed: |-
+        label_join(
+          # The fault.
+          label_replace(max by (node) (kube_node_spec_unschedulable) == 1, "instance", "$1", "node", "(.+)")
+          and on (node) (
+            last_over_time(kube_pod_info[1h])
+            and on (namespace, pod) (last_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info[1h]) and on (namespace, persistentvolumeclaim) (kube_pod_spec_volumes_persistentvolumeclaims_info and on (namespace, pod) kube_pod_info{node=""}))
+          )
+          # What keeps it firing.
+          or on (node) (label_replace(max by (node) (kube_node_spec_unschedulable) == 1, "instance", "$1", "node", "(.+)") and on () (kube_pod_spec_volumes_persistentvolumeclaims_info and on (namespace, pod) kube_pod_info{node=""}))
+          and on (node) (gjallarhorn:held{alertname="KubeNodeDrained"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubeNodeDrained"} and on (alert_id) (gjallarhorn:alert:open{alertname="KubeNodeDrained"} and <<fired>>)),
+          "alert_id", "/", "node"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="KubeNodeDrained"}
+        and on (node) (kube_node_spec_unschedulable == 0 or kube_node_spec_unschedulable and on () kube_pod_info and on () kube_pod_spec_volumes_persistentvolumeclaims_info)
   KubeNodeEvicting:
     set: house
     file: kubernetes
@@ -947,7 +1569,23 @@ alerts:
     rules:
     - severity: critical
       wait: 300
-      observed: label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})<0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)(gjallarhorn:held{alertname="KubernetesDown"}>=<<for_seconds>> or gjallarhorn:held{alertname="KubernetesDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubernetesDown"}and <<fired>>)),"alert_id","/","cluster")or(label_replace((gjallarhorn:current{alertname="KubernetesDown"}>=<<for_seconds>> or gjallarhorn:current{alertname="KubernetesDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="KubernetesDown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
+          unless on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
+          unless on (cluster) max by (cluster) (quorum_leader_confirmed unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
+          # What keeps it firing.
+          or on (cluster) (max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0)
+          and on (cluster) (gjallarhorn:held{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubernetesDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)),
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="KubernetesDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="KubernetesDown"}
+        )
+        and on (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
   LeaderFlapping:
     set: optional
     file: quorum
@@ -965,8 +1603,17 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))>=<<elections>>,"alert_id","/","cluster")
-        or gjallarhorn:current{alertname="LeaderFlapping"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
+        label_join(
+          # The fault.
+          floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>,
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="LeaderFlapping"}
+        and on (cluster) (
+          quorum_leader_changes_total
+          and on (cluster) quorum_leader_changes_total offset 13m
+        )
       annotations:
         condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>
   MainsLost:
@@ -999,8 +1646,30 @@ alerts:
     - severity: warning
       wait: 1800
       observed: |-
-        label_join(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<<<percent>>
-        or on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes)<<<percent>>+1)and on(job)(gjallarhorn:held{alertname="MinioFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="MinioFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="MinioFull"}and <<fired>>)),"alert_id","/","job")or gjallarhorn:current{alertname="MinioFull"}and on(job)(100*max by(job)(minio_cluster_capacity_usable_free_bytes/minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes/minio_cluster_health_capacity_usable_total_bytes))
+        label_join(
+          # The fault.
+          100 * max by (job) (
+            minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
+            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
+          ) < <<percent>>
+          # What keeps it firing.
+          or on (job) (
+            100 * max by (job) (
+              minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
+              or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
+            ) < <<percent>> + 1
+          )
+          and on (job) (gjallarhorn:held{alertname="MinioFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="MinioFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="MinioFull"} and <<fired>>)),
+          "alert_id", "/", "job"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="MinioFull"}
+        and on (job) (
+          100 * max by (job) (
+            minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
+            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
+          )
+        )
       annotations:
         condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>
   NodeHostnameMismatch:
@@ -1017,7 +1686,23 @@ alerts:
     rules:
     - severity: warning
       wait: 1800
-      observed: label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)(gjallarhorn:held{alertname="NodeListMismatch"}>=<<for_seconds>> or gjallarhorn:held{alertname="NodeListMismatch"}and on(alert_id)(gjallarhorn:alert:open{alertname="NodeListMismatch"}and <<fired>>)),"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster, node) (quorum_kubernetes_node_mismatch)
+          unless on (cluster, node) (quorum_kubernetes_node_matches == 1 unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          # A member whose Kubernetes does not run cannot register.
+          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+          # NodeHostnameMismatch says to give the host this name back.
+          unless on (node) (node_conformity_info and on (job, instance) node_conformity_ok{check="hostname_node"} == 0)
+          # What keeps it firing.
+          or on (cluster, node) (max by (cluster, node) (quorum_kubernetes_node_matches unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0)
+          and on (cluster, node) (gjallarhorn:held{alertname="NodeListMismatch"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeListMismatch"} and on (alert_id) (gjallarhorn:alert:open{alertname="NodeListMismatch"} and <<fired>>)),
+          "alert_id", "/", "cluster", "node"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="NodeListMismatch"}
+        and on (cluster, node) (quorum_kubernetes_node_matches == 1 unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"})
   NodeMachineIdDuplicate:
     set: optional
     file: node
@@ -1045,7 +1730,25 @@ alerts:
     rules:
     - severity: warning
       wait: 720
-      observed: label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0 or min_over_time((max by(cluster,node)(quorum_kubernetes_node_ready))[3m:30s])==0 and changes((max by(cluster,node)(quorum_kubernetes_node_ready))[15m:30s])>=3,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)(gjallarhorn:held{alertname="NodeNotReady"}>=<<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"}and on(alert_id)(gjallarhorn:alert:open{alertname="NodeNotReady"}and <<fired>>)),"alert_id","/","cluster","node")or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
+      observed: |-
+        label_join(
+          # The fault.
+          label_replace(
+            max by (cluster, node) (quorum_kubernetes_node_ready) == 0 or min_over_time((max by (cluster, node) (quorum_kubernetes_node_ready))[3m:30s]) == 0 and changes((max by (cluster, node) (quorum_kubernetes_node_ready))[15m:30s]) >= 3,
+            "instance", "$1", "node", "(.+)"
+          )
+          # These have other alerts.
+          unless on (cluster, node) quorum_kubernetes_node_mismatch
+          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+          # What keeps it firing.
+          or on (cluster, node) (label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)"))
+          and on (cluster, node) (gjallarhorn:held{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"} and on (alert_id) (gjallarhorn:alert:open{alertname="NodeNotReady"} and <<fired>>)),
+          "alert_id", "/", "cluster", "node"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="NodeNotReady"}
+        and on (cluster, node) (quorum_kubernetes_node_ready)
   NodeRoleLabelWrong:
     set: essential
     file: microk8s
@@ -1074,7 +1777,20 @@ alerts:
     rules:
     - severity: warning
       wait: 120
-      observed: label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)(gjallarhorn:held{alertname="PartialPartition"}>=<<for_seconds>> or gjallarhorn:held{alertname="PartialPartition"}and on(alert_id)(gjallarhorn:alert:open{alertname="PartialPartition"}and <<fired>>)),"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition"}and on(job,instance,cluster,peer)(quorum_peer_up)
+      observed: |-
+        label_join(
+          # The fault.
+          quorum_peer_up == 0
+          and on (cluster, peer)
+          max by (cluster, peer) (quorum_peer_up) == 1
+          # What keeps it firing.
+          or on (job, instance, cluster, peer) (quorum_peer_up == 0)
+          and on (job, instance, cluster, peer) (gjallarhorn:held{alertname="PartialPartition"} >= <<for_seconds>> or gjallarhorn:held{alertname="PartialPartition"} and on (alert_id) (gjallarhorn:alert:open{alertname="PartialPartition"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "cluster", "peer"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PartialPartition"}
+        and on (job, instance, cluster, peer) (quorum_peer_up)
   PiClockBelowRequested:
     set: optional
     file: pi
@@ -1094,8 +1810,21 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_join(floor(100*max by(job,instance)(rpi_clock_measured_hertz{clock="arm"})/on(job,instance)max by(job,instance)(rpi_clock_requested_hertz{clock="arm"}))<<<percent>>,"alert_id","/","job","instance")
-        or gjallarhorn:current{alertname="PiClockBelowRequested"}and on(job,instance)(rpi_clock_measured_hertz{clock="arm"}and on(job,instance)rpi_clock_requested_hertz{clock="arm"})
+        label_join(
+          # The fault.
+          floor(
+            100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"})
+            / on (job, instance)
+            max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})
+          ) < <<percent>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiClockBelowRequested"}
+        and on (job, instance) (
+          rpi_clock_measured_hertz{clock="arm"}
+          and on (job, instance) rpi_clock_requested_hertz{clock="arm"}
+        )
       annotations:
         condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < <<percent>>
   PiFanGone:
@@ -1106,8 +1835,17 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1
-        or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone"}<23*3600)and on(job,instance)(gjallarhorn:held{alertname="PiFanGone"}>=<<for_seconds>> or gjallarhorn:held{alertname="PiFanGone"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiFanGone"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone"}and on(job,instance)(rpi_fan_expected==1)
+        label_join(
+          # The fault.
+          rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+          # What keeps it firing.
+          or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600)
+          and on (job, instance) (gjallarhorn:held{alertname="PiFanGone"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanGone"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanGone"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiFanGone"}
+        and on (job, instance) (rpi_fan_expected == 1)
   PiFanStalled:
     set: optional
     file: pi
@@ -1136,11 +1874,20 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})><<celsius>>
-        or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})><<celsius>>-3)and on(job,instance)(gjallarhorn:held{alertname="PiHot"}>=<<for_seconds>> or gjallarhorn:held{alertname="PiHot"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiHot"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+        label_join(
+          # The fault.
+          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>
+          # What keeps it firing.
+          or on (job, instance) (max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>> - 3)
+          and on (job, instance) (gjallarhorn:held{alertname="PiHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiHot"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiHot"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiHot"}
+        and on (job, instance) (max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
       annotations:
         condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>
-        summary: '{{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C for <<for_words>>, throttles from 80 °C. Check fan and dust'
+        summary: '{{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }} °C for <<for_words>>, throttles from 80 °C. Check fan and dust'
   PiPsuWeak:
     set: optional
     file: pi
@@ -1174,8 +1921,14 @@ alerts:
     - severity: info
       wait: 3600
       observed: |-
-        label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<<<volts>>,"alert_id","/","job","instance")
-        or gjallarhorn:current{alertname="PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
+        label_join(
+          # The fault.
+          rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiRtcCellLow"}
+        and on (job, instance) (rpi_rtc_battery_volts > 0.5)
       annotations:
         condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>
   PiSamplerStale:
@@ -1198,8 +1951,17 @@ alerts:
     - severity: warning
       wait: 60
       observed: |-
-        label_join(max by(job,instance,role,source)(timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})-gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})><<seconds>>,"alert_id","/","job","instance","role","source")
-        or gjallarhorn:current{alertname="PiSamplerStale"}and on(job,instance,role,source)(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
+        label_join(
+          # The fault.
+          max by (job, instance, role, source) (
+            timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
+            - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
+          ) > <<seconds>>,
+          "alert_id", "/", "job", "instance", "role", "source"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiSamplerStale"}
+        and on (job, instance, role, source) (gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
       annotations:
         condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > <<seconds>>
   PiSensorLost:
@@ -1209,7 +1971,20 @@ alerts:
     rules:
     - severity: warning
       wait: 600
-      observed: label_join(max by(job,instance,role,source)(gjallarhorn_source_up{role="pi"})==0 and max by(job,instance,role,source)(max_over_time(gjallarhorn_source_up{role="pi"}[1d]))==1 or on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0 and on(job,instance,source)gjallarhorn:held{alertname="PiSensorLost"}<23*3600)and on(job,instance,role,source)(gjallarhorn:held{alertname="PiSensorLost"}>=<<for_seconds>> or gjallarhorn:held{alertname="PiSensorLost"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiSensorLost"}and <<fired>>)),"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==1)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (job, instance, role, source) (gjallarhorn_source_up{role="pi"}) == 0
+          and
+          max by (job, instance, role, source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1
+          # What keeps it firing.
+          or on (job, instance, role, source) (gjallarhorn_source_up{role="pi"} == 0 and on (job, instance, source) gjallarhorn:held{alertname="PiSensorLost"} < 23 * 3600)
+          and on (job, instance, role, source) (gjallarhorn:held{alertname="PiSensorLost"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSensorLost"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiSensorLost"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "role", "source"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiSensorLost"}
+        and on (job, instance, role, source) (gjallarhorn_source_up{role="pi"} == 1)
   PiSoftTempLimit:
     set: optional
     file: pi
@@ -1217,7 +1992,19 @@ alerts:
     rules:
     - severity: info
       wait: 900
-      observed: label_join(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=80)or on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1)and on(job,instance)(gjallarhorn:held{alertname="PiSoftTempLimit"}>=<<for_seconds>> or gjallarhorn:held{alertname="PiSoftTempLimit"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiSoftTempLimit"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiSoftTempLimit"}and on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"})
+      observed: |-
+        label_join(
+          # The fault.
+          rpi_throttle_active{condition="soft_temperature_limit"} == 1
+          unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
+          # What keeps it firing.
+          or on (job, instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1)
+          and on (job, instance) (gjallarhorn:held{alertname="PiSoftTempLimit"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSoftTempLimit"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiSoftTempLimit"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiSoftTempLimit"}
+        and on (job, instance) (rpi_throttle_active{condition="soft_temperature_limit"})
   PiSupplyLow:
     set: optional
     file: pi
@@ -1237,8 +2024,17 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_join(max_over_time(rpi_supply_volts[5m])<<<volts>>
-        or on(job,instance)(rpi_supply_volts<<<volts>>+0.05)and on(job,instance)(gjallarhorn:held{alertname="PiSupplyLow"}>=<<for_seconds>> or gjallarhorn:held{alertname="PiSupplyLow"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiSupplyLow"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiSupplyLow"}and on(job,instance)(rpi_supply_volts)
+        label_join(
+          # The fault.
+          max_over_time(rpi_supply_volts[5m]) < <<volts>>
+          # What keeps it firing.
+          or on (job, instance) (rpi_supply_volts < <<volts>> + 0.05)
+          and on (job, instance) (gjallarhorn:held{alertname="PiSupplyLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSupplyLow"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiSupplyLow"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiSupplyLow"}
+        and on (job, instance) (rpi_supply_volts)
       annotations:
         condition: max_over_time(rpi_supply_volts[5m]) < <<volts>>
         description: The board has had less than <<volts>> V for <<for_words>>, 5 V is normal. Some boards already slow down at 4.75 V.
@@ -1250,8 +2046,31 @@ alerts:
     - severity: warning
       wait: 120
       observed: |-
-        label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"}>=80))==1,"alert_id","/","job","instance")
-        or(label_replace((gjallarhorn:current{alertname="PiThrottled"}>=<<for_seconds>> or gjallarhorn:current{alertname="PiThrottled"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiThrottled"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"}offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+        label_join(
+          # The fault.
+          max by (job, instance) (
+            max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
+            or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+            or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
+              rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}
+              or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
+            )
+          ) == 1,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="PiThrottled"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiThrottled"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiThrottled"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="PiThrottled"}
+        )
+        and on (job, instance) (
+          rpi_throttle_active{condition=~"throttled|frequency_capped"}
+          and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
+          # What the soft limit means is only known with the board's model and its temperature.
+          unless on (job, instance) (
+            rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+          )
+        )
   PiTooHot:
     set: essential
     file: pi
@@ -1273,8 +2092,33 @@ alerts:
     - severity: warning
       wait: 60
       observed: |-
-        label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-        >=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*<<celsius_without_firmware>>)or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})>=on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*<<celsius_without_firmware>>)-3)and on(job,instance)(gjallarhorn:held{alertname="PiTooHot"}>=<<for_seconds>> or gjallarhorn:held{alertname="PiTooHot"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiTooHot"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+        label_join(
+          # The fault.
+          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+          >= on (job, instance) (
+            min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
+            or on (job, instance)
+            group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
+            or on (job, instance)
+            group by (job, instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>
+          )
+          # What keeps it firing.
+          or on (job, instance) (
+            max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+            >= on (job, instance) (
+              min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
+              or on (job, instance)
+              group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
+              or on (job, instance)
+              group by (job, instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>
+            ) - 3
+          )
+          and on (job, instance) (gjallarhorn:held{alertname="PiTooHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiTooHot"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiTooHot"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="PiTooHot"}
+        and on (job, instance) (max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
   PiUnderVoltage:
     set: essential
     file: pi
@@ -1283,8 +2127,23 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))>0
-        or 0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")or(label_replace((gjallarhorn:current{alertname="PiUnderVoltage"}>=<<for_seconds>> or gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)(gjallarhorn:alert:open{alertname="PiUnderVoltage"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"}<300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"}offset 8m or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
+        label_join(
+          # The fault.
+          floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+          or
+          0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="PiUnderVoltage"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiUnderVoltage"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiUnderVoltage"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="PiUnderVoltage"}
+        )
+        and on (job, instance) (
+          rpi_throttle_events_total{condition="under_voltage"}
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
+          or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
+        )
   PiUnderVoltageSinceBoot:
     set: optional
     file: pi
@@ -1308,15 +2167,72 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))<0
-        or on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 or on(cluster)min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))<0,"alert_id","/","cluster")or(label_replace((gjallarhorn:current{alertname="QuorumLost"}>=<<for_seconds>> or gjallarhorn:current{alertname="QuorumLost"}and on(alert_id)(gjallarhorn:alert:open{alertname="QuorumLost"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+        label_join(
+          # The fault.
+          max by (cluster) (
+            quorum_margin
+            unless on (job, instance) (
+              gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            )
+          ) < 0
+          or on (cluster)
+          max by (cluster) (
+            quorum_leader_confirmed
+            unless on (job, instance) (
+              gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            )
+          ) == 0
+          # Of several clusters with this name, the worst.
+          or on (cluster)
+          min by (cluster) (
+            max by (cluster, fingerprint) (
+              quorum_margin * on (job, instance) group_left (fingerprint) topk by (job, instance) (1, quorum_certificate_info)
+              unless on (job, instance) (
+                gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              )
+            )
+            and on (cluster, fingerprint) (
+              gjallarhorn:term:clusters
+              or quorum_certificate_info and on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+            )
+          ) < 0,
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="QuorumLost"} >= <<for_seconds>> or gjallarhorn:current{alertname="QuorumLost"} and on (alert_id) (gjallarhorn:alert:open{alertname="QuorumLost"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="QuorumLost"}
+        )
+        and on (cluster) (
+          quorum_margin and on (cluster) quorum_leader_confirmed
+          unless on (job, instance) (
+            gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+            and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+          )
+        )
   QuorumNoTolerance:
     set: essential
     file: quorum
     rules:
     - severity: critical
       wait: 600
-      observed: label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)max by(cluster)(quorum_voters)>=3,"alert_id","/","cluster")or(label_replace((gjallarhorn:current{alertname="QuorumNoTolerance"}>=<<for_seconds>> or gjallarhorn:current{alertname="QuorumNoTolerance"}and on(alert_id)(gjallarhorn:alert:open{alertname="QuorumNoTolerance"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable>0)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster) (quorum_failures_tolerable) == 0
+          and on (cluster)
+          max by (cluster) (quorum_voters) >= 3,
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="QuorumNoTolerance"} >= <<for_seconds>> or gjallarhorn:current{alertname="QuorumNoTolerance"} and on (alert_id) (gjallarhorn:alert:open{alertname="QuorumNoTolerance"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"}
+        )
+        and on (cluster) (quorum_failures_tolerable > 0)
   RemovedNodeRunning:
     set: optional
     file: quorum
@@ -1333,7 +2249,31 @@ alerts:
       wait: 240
     - severity: warning
       wait: 240
-      observed: label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)gjallarhorn_role_active==0 or on(job,instance,role)(0*(max_over_time(gjallarhorn_role_active{role!="zfs"}[30m])==1)and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1 unless sum_over_time(gjallarhorn_role_expected[30m])>sum_over_time(gjallarhorn_role_active[30m]))or on(job,instance,role)(gjallarhorn:last{alertname="RoleMissing",severity="warning"}==0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"}<86400 and on(job,instance)gjallarhorn_build_info unless on(instance,role)gjallarhorn_role_expected==1)and on(job,instance,role)(gjallarhorn:held{alertname="RoleMissing",severity="warning"}>=<<for_seconds>> or gjallarhorn:held{alertname="RoleMissing",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="RoleMissing",severity="warning"}and <<fired>>)),"alert_id","/","job","instance","role")or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
+      observed: |-
+        label_join(
+          # The fault.
+          gjallarhorn_role_expected{role!="zfs"} == 1
+          and on (job, instance, role)
+          gjallarhorn_role_active == 0
+          or on (job, instance, role) (
+            0 * (max_over_time(gjallarhorn_role_active{role!="zfs"}[30m]) == 1)
+            and on (job, instance) gjallarhorn_build_info
+            unless on (instance, role) gjallarhorn_role_expected == 1
+            # The exporter has missed it first, so a person has told it to forget the role.
+            unless sum_over_time(gjallarhorn_role_expected[30m]) > sum_over_time(gjallarhorn_role_active[30m])
+          )
+          # What keeps it firing.
+          or on (job, instance, role) (
+            gjallarhorn:last{alertname="RoleMissing",severity="warning"} == 0 and gjallarhorn:held{alertname="RoleMissing",severity="warning"} < 86400
+            and on (job, instance) gjallarhorn_build_info
+            unless on (instance, role) gjallarhorn_role_expected == 1
+          )
+          and on (job, instance, role) (gjallarhorn:held{alertname="RoleMissing",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="RoleMissing",severity="warning"} and on (alert_id) (gjallarhorn:alert:open{alertname="RoleMissing",severity="warning"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "role"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="RoleMissing",severity="warning"}
+        and on (job, instance, role) (gjallarhorn_role_active == 1)
   RoleTableDiffers:
     set: optional
     file: quorum
@@ -1349,8 +2289,25 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total>min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-        or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])>0 and gjallarhorn_router_dead_letters_total))and on(job,instance)(gjallarhorn:held{alertname="RouterDeadLetters"}>=<<for_seconds>> or gjallarhorn:held{alertname="RouterDeadLetters"}and on(alert_id)(gjallarhorn:alert:open{alertname="RouterDeadLetters"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
+        label_join(
+          # The fault.
+          max by (job, instance) (
+            gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+          )
+          # What keeps it firing.
+          or on (job, instance) (
+            gjallarhorn:last{alertname="RouterDeadLetters"}
+            and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
+          )
+          and on (job, instance) (gjallarhorn:held{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterDeadLetters"} and on (alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="RouterDeadLetters"}
+        and on (job, instance) (
+          gjallarhorn_router_dead_letters_total
+          and on (job, instance) gjallarhorn_router_dead_letters_total offset 15m
+        )
   RouterDown:
     set: essential
     file: watching
@@ -1387,8 +2344,14 @@ alerts:
     - severity: warning
       wait: 60
       observed: |-
-        label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)><<seconds>>,"alert_id","/","job","instance","target")
-        or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
+        label_join(
+          # The fault.
+          max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>,
+          "alert_id", "/", "job", "instance", "target"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="RouterOldestUndelivered"}
+        and on (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds)
       annotations:
         condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>
   RouterTargetDown:
@@ -1412,7 +2375,19 @@ alerts:
     rules:
     - severity: warning
       wait: 900
-      observed: label_join(max by(job,instance)(up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})==0 unless on(job)up{job=~"kubelet|apiserver"}==1 or on(job,instance)(up==0)and on(job,instance)(gjallarhorn:held{alertname="ScrapeFailing"}>=<<for_seconds>> or gjallarhorn:held{alertname="ScrapeFailing"}and on(alert_id)(gjallarhorn:alert:open{alertname="ScrapeFailing"}and <<fired>>)),"alert_id","/","job","instance")or gjallarhorn:current{alertname="ScrapeFailing"}and on(job,instance)(up)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0
+          unless on (job) up{job=~"kubelet|apiserver"} == 1
+          # What keeps it firing.
+          or on (job, instance) (up == 0)
+          and on (job, instance) (gjallarhorn:held{alertname="ScrapeFailing"} >= <<for_seconds>> or gjallarhorn:held{alertname="ScrapeFailing"} and on (alert_id) (gjallarhorn:alert:open{alertname="ScrapeFailing"} and <<fired>>)),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ScrapeFailing"}
+        and on (job, instance) (up)
       annotations:
         description: Prometheus has had no metrics from this target for <<for_words>>.
   SealedSecretFailed:
@@ -1429,7 +2404,32 @@ alerts:
     rules:
     - severity: warning
       wait: 900
-      observed: label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))>1 or count by(cluster)(gjallarhorn:term:clusters)>1 or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)(gjallarhorn:held{alertname="SeparateCluster"}>=<<for_seconds>> or gjallarhorn:held{alertname="SeparateCluster"}and on(alert_id)(gjallarhorn:alert:open{alertname="SeparateCluster"}and <<fired>>)),"alert_id","/","job","instance","cluster")or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info or quorum_worker_info or group by(cluster)(quorum_certificate_info))
+      observed: |-
+        label_join(
+          # The fault.
+          sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
+          and on (job, instance) quorum_members
+          and on (cluster) count by (cluster) (group by (cluster, node) (quorum_own_member_info)) > 1
+          or
+          count by (cluster) (
+            gjallarhorn:term:clusters
+          ) > 1
+          # What keeps it firing.
+          or on (job, instance, cluster) (
+            sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
+            and on (job, instance) quorum_members
+            and on (cluster) (last_over_time(quorum_own_member_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_members))
+          )
+          and on (job, instance, cluster) (gjallarhorn:held{alertname="SeparateCluster"} >= <<for_seconds>> or gjallarhorn:held{alertname="SeparateCluster"} and on (alert_id) (gjallarhorn:alert:open{alertname="SeparateCluster"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "cluster"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SeparateCluster"}
+        and on (job, instance, cluster) (
+          quorum_members and on (job, instance) quorum_own_member_info
+          or quorum_worker_info
+          or group by (cluster) (quorum_certificate_info)
+        )
   SeriesLeftOut:
     set: essential
     file: watching
@@ -1454,7 +2454,24 @@ alerts:
     rules:
     - severity: warning
       wait: 0
-      observed: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>=<<errors>>)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})>0)and on(job,instance,serial)(gjallarhorn:held{alertname="SmartCableErrors"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartCableErrors"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartCableErrors"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          (max by (job, instance, serial) (smart_disk_errors_new{kind="cable"}) >= <<errors>>)
+          * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks)
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
+            gjallarhorn:term:told_by_zfs
+            or on (instance, serial) smart_disk_info
+          )
+          unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+          # What keeps it firing.
+          or on (job, instance, serial) (max by (job, instance, serial) (smart_disk_errors_new{kind="cable"}) > 0)
+          and on (job, instance, serial) (gjallarhorn:held{alertname="SmartCableErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartCableErrors"} and on (alert_id) (gjallarhorn:alert:open{alertname="SmartCableErrors"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartCableErrors"}
+        and on (job, instance, serial) (max by (job, instance, serial) (smart_disk_errors_new{kind="cable"}) and on (job, instance, serial) smart_disk_info)
       annotations:
         condition: smart_disk_errors_new{kind="cable"} >= <<errors>>
   SmartDiskFailing:
@@ -1464,7 +2481,28 @@ alerts:
     rules:
     - severity: warning
       wait: 0
-      observed: label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)(gjallarhorn:held{alertname="SmartDiskFailing"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartDiskFailing"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartDiskFailing"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          (smart_disk_failing == 1)
+          * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks)
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
+            gjallarhorn:term:told_by_zfs
+            or on (instance, serial) label_replace(
+              smart_disk_info and on (serial) ALERTS{alertname="DiskFailing",alertstate="firing"},
+              "told_by", "smartctl_exporter", "", ""
+            )
+            or on (instance, serial) smart_disk_info
+          )
+          unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+          # What keeps it firing.
+          or on (job, instance, serial) (smart_disk_failing == 1)
+          and on (job, instance, serial) (gjallarhorn:held{alertname="SmartDiskFailing"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartDiskFailing"} and on (alert_id) (gjallarhorn:alert:open{alertname="SmartDiskFailing"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartDiskFailing"}
+        and on (job, instance, serial) (smart_disk_failing == 0 and on (job, instance, serial) smart_disk_info)
   SmartDiskGone:
     set: essential
     file: smart
@@ -1472,7 +2510,19 @@ alerts:
     rules:
     - severity: warning
       wait: 120
-      observed: label_join(time()-smart_disk_gone_timestamp_seconds<3*86400 unless on(instance,serial)(zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))or on(job,instance,serial)(time()-smart_disk_gone_timestamp_seconds)and on(job,instance,serial)(gjallarhorn:held{alertname="SmartDiskGone"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartDiskGone"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartDiskGone"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskGone"}and on(job,instance,serial)(smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          time() - smart_disk_gone_timestamp_seconds < 3 * 86400
+          unless on (instance, serial) (zfs_disk_info or last_over_time(zfs_disk_info[14d:12h]))
+          # What keeps it firing.
+          or on (job, instance, serial) (time() - smart_disk_gone_timestamp_seconds)
+          and on (job, instance, serial) (gjallarhorn:held{alertname="SmartDiskGone"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartDiskGone"} and on (alert_id) (gjallarhorn:alert:open{alertname="SmartDiskGone"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartDiskGone"}
+        and on (job, instance, serial) (smart_disk_info)
   SmartDiskHot:
     set: essential
     file: smart
@@ -1503,12 +2553,31 @@ alerts:
     rules:
     - severity: warning
       wait: 1500
-      observed: label_join((smart_disk_temperature_celsius><<celsius>> or smart_disk_temperature_celsius><<hard_disk_celsius>> and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)or on(job,instance,serial)(smart_disk_temperature_celsius><<celsius>>-3 or smart_disk_temperature_celsius><<hard_disk_celsius>>-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)(gjallarhorn:held{alertname="SmartDiskHot"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartDiskHot"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartDiskHot"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          (
+            smart_disk_temperature_celsius > <<celsius>>
+            or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}
+            or smart_disk_temperature_celsius and on (job, instance, serial) smart_disk_problem{problem="temperature"}
+          )
+          * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks)
+          # What keeps it firing.
+          or on (job, instance, serial) (
+            smart_disk_temperature_celsius > <<celsius>> - 3
+            or smart_disk_temperature_celsius > <<hard_disk_celsius>> - 3 and on (job, instance, serial) smart_disk_info{medium="hdd"}
+          )
+          and on (job, instance, serial) (gjallarhorn:held{alertname="SmartDiskHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartDiskHot"} and on (alert_id) (gjallarhorn:alert:open{alertname="SmartDiskHot"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartDiskHot"}
+        and on (job, instance, serial) (smart_disk_temperature_celsius and on (job, instance, serial) smart_disk_info)
       annotations:
         condition: smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}
         description: |-
-          For <<for_words>> the disk has been near or outside the limit of its temperature. That shortens its life.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
-          {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+          For <<for_words>> the disk has been near or outside the limit of its temperature. That shortens its life.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
+          {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }}
   SmartDiskWorn:
     set: essential
     file: smart
@@ -1527,7 +2596,16 @@ alerts:
     rules:
     - severity: warning
       wait: 0
-      observed: label_join((round(100*smart_disk_wear_ratio)>=<<percent>>)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          (round(100 * smart_disk_wear_ratio) >= <<percent>>)
+          * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartDiskWorn"}
+        and on (job, instance, serial) (smart_disk_wear_ratio and on (job, instance, serial) smart_disk_info)
       annotations:
         condition: 100 * smart_disk_wear_ratio >= <<percent>>
   SmartErrorsGrowing:
@@ -1537,7 +2615,28 @@ alerts:
     rules:
     - severity: warning
       wait: 0
-      observed: label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})>0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})>0)and on(job,instance,serial)(gjallarhorn:held{alertname="SmartErrorsGrowing"}>=<<for_seconds>> or gjallarhorn:held{alertname="SmartErrorsGrowing"}and on(alert_id)(gjallarhorn:alert:open{alertname="SmartErrorsGrowing"}and <<fired>>)),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          (max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by (job, instance, serial) (smart_disk_errors{kind="pending"}) > 0)
+          * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks)
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
+            gjallarhorn:term:told_by_zfs
+            or on (instance, serial) label_replace(
+              smart_disk_info and on (serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},
+              "told_by", "smartctl_exporter", "", ""
+            )
+            or on (instance, serial) smart_disk_info
+          )
+          unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+          # What keeps it firing.
+          or on (job, instance, serial) (max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by (job, instance, serial) (smart_disk_errors{kind="pending"}) > 0)
+          and on (job, instance, serial) (gjallarhorn:held{alertname="SmartErrorsGrowing"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartErrorsGrowing"} and on (alert_id) (gjallarhorn:alert:open{alertname="SmartErrorsGrowing"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartErrorsGrowing"}
+        and on (job, instance, serial) (max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"}) and on (job, instance, serial) smart_disk_info)
   SmartErrorsOld:
     set: essential
     file: smart
@@ -1556,8 +2655,14 @@ alerts:
     - severity: info
       wait: 600
       observed: |-
-        label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})>=<<errors>>)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-        or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
+        label_join(
+          # The fault.
+          (max by (job, instance, serial) (smart_disk_errors{kind!~"cable|pending"}) >= <<errors>>) * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartErrorsOld"}
+        and on (job, instance, serial) (max by (job, instance, serial) (smart_disk_errors{kind!~"cable|pending"}) and on (job, instance, serial) smart_disk_info)
       annotations:
         condition: smart_disk_errors{kind!~"cable|pending"} >= <<errors>>
   SmartReadingOld:
@@ -1588,7 +2693,27 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
-      observed: label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))><<idle_days>>*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))><<asleep_days>>*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds<86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
+      observed: |-
+        label_join(
+          # The fault.
+          (
+            (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) and on (job, instance, serial) smart_disk_state{state="failed"}
+            or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > <<idle_days>> * 86400 and on (job, instance, serial) smart_disk_state{state="idle"}
+            or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > <<asleep_days>> * 86400 and on (job, instance, serial) smart_disk_state{state="asleep"}
+          )
+          * on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, gjallarhorn:term:placed_disks)
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
+            gjallarhorn:term:told_by_zfs
+            or on (instance, serial) smart_disk_info
+          ),
+          "alert_id", "/", "job", "instance", "serial"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SmartReadingOld"}
+        and on (job, instance, serial) (
+          time() - smart_disk_read_timestamp_seconds < 86400
+          and on (job, instance, serial) smart_disk_state{state!="failed"} and on (job, instance, serial) smart_disk_info
+        )
       annotations:
         condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > <<idle_days>> * 86400
   SourceBlocked:
@@ -1611,15 +2736,39 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})><<seconds>>
-        or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}>0)and on(job,instance,role,source)(gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=<<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="critical"}and on(alert_id)(gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}and <<fired>>)),"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+        label_join(
+          # The fault.
+          max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
+          # What keeps it firing.
+          or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0)
+          and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "role", "source"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}
+        and on (job, instance, role, source) (
+          gjallarhorn_source_blocked_seconds
+          and on (job, instance, role, source, item) gjallarhorn_source_up
+        )
       annotations:
         condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
     - severity: warning
       wait: 60
       observed: |-
-        label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})><<seconds>>
-        or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}>0)and on(job,instance,role,source)(gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=<<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="warning"}and on(alert_id)(gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}and <<fired>>)),"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
+        label_join(
+          # The fault.
+          max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
+          # What keeps it firing.
+          or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)
+          and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="warning"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "role", "source"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}
+        and on (job, instance, role, source) (
+          gjallarhorn_source_blocked_seconds
+          and on (job, instance, role, source, item) gjallarhorn_source_up
+        )
       annotations:
         condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
   SourceLost:
@@ -1656,7 +2805,41 @@ alerts:
     rules:
     - severity: warning
       wait: 300
-      observed: label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds><<seconds>>+<<missed_reads>>*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds<=<<seconds>>)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+      observed: |-
+        label_join(
+          # The fault.
+          max by (job, instance, role, source) (
+            (
+              time() - gjallarhorn_source_last_success_timestamp_seconds
+              > <<seconds>> + <<missed_reads>> * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
+            )
+            or
+            (
+              gjallarhorn_source_up == 0
+              unless gjallarhorn_source_last_success_timestamp_seconds
+              unless on (job, instance, role, source, item)
+              gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+              unless on (job, instance, role, source, item) (
+                gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+                and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+              )
+            )
+          )
+          and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
+          unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"},
+          "alert_id", "/", "job", "instance", "role", "source"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="SourceStale"}
+        and on (job, instance, role, source) (
+          (
+            gjallarhorn_source_up == 1
+            or time() - gjallarhorn_source_last_success_timestamp_seconds <= <<seconds>>
+          )
+          and on (job, instance, role) gjallarhorn_role_expected == 1
+          # After a restart of the exporter, every item has to be tried first.
+          unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+        )
       annotations:
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0
   SplitView:
@@ -1700,8 +2883,16 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_join(quorum_store_free_bytes<<<mebibytes>>*2^20
-        or quorum_store_free_bytes<<<percent>>/100*quorum_store_size_bytes,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreDiskLow"}and on(job,instance)(quorum_store_free_bytes and quorum_store_size_bytes)
+        label_join(
+          # The fault.
+          quorum_store_free_bytes < <<mebibytes>> * 2^20
+          or
+          quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes,
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="StoreDiskLow"}
+        and on (job, instance) (quorum_store_free_bytes and quorum_store_size_bytes)
       annotations:
         condition: quorum_store_free_bytes < <<mebibytes>> * 2^20 or quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes
   StoreFrozen:
@@ -1710,7 +2901,52 @@ alerts:
     rules:
     - severity: critical
       wait: 60
-      observed: label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})>=0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)(gjallarhorn:held{alertname="StoreFrozen"}>=<<for_seconds>> or gjallarhorn:held{alertname="StoreFrozen"}and on(alert_id)(gjallarhorn:alert:open{alertname="StoreFrozen"}and <<fired>>)),"alert_id","/","cluster")or(label_replace((gjallarhorn:current{alertname="StoreFrozen"}>=<<for_seconds>> or gjallarhorn:current{alertname="StoreFrozen"}and on(alert_id)(gjallarhorn:alert:open{alertname="StoreFrozen"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))>0)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster) (
+            gjallarhorn:term:growth_of_logs
+            unless on (job, instance) (
+              gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            )
+          ) == 0
+          and on (cluster)
+          max by (cluster) (quorum_leader_confirmed) == 1
+          # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
+          unless on (cluster) (
+            max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0
+            and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
+            and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0
+            unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
+          )
+          # What keeps it firing.
+          or on (cluster) (
+            max by (cluster) (
+              gjallarhorn:term:growth_of_logs
+              unless on (job, instance) (
+                gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+              )
+            ) == 0
+          )
+          and on (cluster) (gjallarhorn:held{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:held{alertname="StoreFrozen"} and on (alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)),
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:current{alertname="StoreFrozen"} and on (alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="StoreFrozen"}
+        )
+        and on (cluster) (
+          max by (cluster) (
+            gjallarhorn:term:growth_of_logs
+            unless on (job, instance) (
+              gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})
+            )
+          ) > 0
+        )
   StoreGap:
     set: optional
     file: quorum
@@ -1775,7 +3011,36 @@ alerts:
     rules:
     - severity: warning
       wait: 300
-      observed: label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0)<<<percent>>/100 and kubelet_volume_stats_available_bytes<<<gibibytes>>*2^30)unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0)<1.2*<<percent>>/100 and kubelet_volume_stats_available_bytes<1.2*<<gibibytes>>*2^30))and on(namespace,persistentvolumeclaim)(gjallarhorn:held{alertname="VolumeFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="VolumeFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="VolumeFull"}and <<fired>>)),"alert_id","/","namespace","persistentvolumeclaim")or gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
+      observed: |-
+        label_join(
+          # The fault.
+          100 * min by (namespace, persistentvolumeclaim) (
+            (
+              kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
+              unless kubelet_volume_stats_used_bytes == 0
+            ) < <<percent>> / 100
+            and kubelet_volume_stats_available_bytes < <<gibibytes>> * 2^30
+          )
+          unless on (namespace, persistentvolumeclaim) (
+            last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])
+            or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h])
+          )
+          # What keeps it firing.
+          or on (namespace, persistentvolumeclaim) (
+            100 * min by (namespace, persistentvolumeclaim) (
+              (
+                kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
+                unless kubelet_volume_stats_used_bytes == 0
+              ) < 1.2 * <<percent>> / 100
+              and kubelet_volume_stats_available_bytes < 1.2 * <<gibibytes>> * 2^30
+            )
+          )
+          and on (namespace, persistentvolumeclaim) (gjallarhorn:held{alertname="VolumeFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="VolumeFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="VolumeFull"} and <<fired>>)),
+          "alert_id", "/", "namespace", "persistentvolumeclaim"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="VolumeFull"}
+        and on (namespace, persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
       annotations:
         condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < <<percent>>
   VoterDown:
@@ -1785,8 +3050,19 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_join(max by(cluster)(quorum_voters_online)
-        <on(cluster)max by(cluster)(quorum_voters),"alert_id","/","cluster")or(label_replace((gjallarhorn:current{alertname="VoterDown"}>=<<for_seconds>> or gjallarhorn:current{alertname="VoterDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="VoterDown"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
+        label_join(
+          # The fault.
+          max by (cluster) (quorum_voters_online)
+          < on (cluster)
+          max by (cluster) (quorum_voters),
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="VoterDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterDown"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="VoterDown"}
+        )
+        and on (cluster) (quorum_voters_online and on (cluster) quorum_voters)
   VoterLagging:
     set: essential
     file: quorum
@@ -1804,7 +3080,48 @@ alerts:
     rules:
     - severity: warning
       wait: 600
-      observed: label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))><<entries>> unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0 or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)(gjallarhorn:held{alertname="VoterLagging"}>=<<for_seconds>> or gjallarhorn:held{alertname="VoterLagging"}and on(alert_id)(gjallarhorn:alert:open{alertname="VoterLagging"}and <<fired>>)),"alert_id","/","job","instance","cluster")or(label_replace((gjallarhorn:current{alertname="VoterLagging"}>=<<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"}and on(alert_id)(gjallarhorn:alert:open{alertname="VoterLagging"}and <<fired>>))and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"}<30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))>1))
+      observed: |-
+        label_join(
+          # The fault.
+          label_replace(
+            (quorum_store_writable == 0) - 1
+            or
+            floor(
+              max by (cluster) (
+                gjallarhorn:term:index_now
+                unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              )
+              - on (cluster) group_right () (
+                gjallarhorn:term:index_now
+                unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+              )
+            ) > <<entries>>
+            # The logs of different clusters cannot be compared.
+            unless on (cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},
+            "node", "$1", "instance", "([^:]+).*"
+          )
+          unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
+          # The log of a member that is down falls behind too.
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+          # What keeps it firing.
+          or on (job, instance, cluster) (gjallarhorn:last{alertname="VoterLagging"} and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0)
+          and on (job, instance, cluster) (gjallarhorn:held{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:held{alertname="VoterLagging"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "cluster"
+        )
+        # The data that shows health.
+        or (
+          label_replace((gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30, "alert_state", "clearing", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="VoterLagging"}
+        )
+        and on (job, instance, cluster) (
+          (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
+          # A log is not in step only because the others are missing.
+          unless on (cluster) (
+            count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
+            and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
+          )
+        )
       annotations:
         condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > <<entries>>
   VoterNotPromoted:
@@ -1813,7 +3130,23 @@ alerts:
     rules:
     - severity: warning
       wait: 900
-      observed: label_join(max by(cluster)(quorum_members_online{role="standby"})>0 and on(cluster)max by(cluster)(quorum_voters_online)<3 or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}and on(cluster)max by(cluster)(quorum_voters_online)<3)and on(cluster)(gjallarhorn:held{alertname="VoterNotPromoted"}>=<<for_seconds>> or gjallarhorn:held{alertname="VoterNotPromoted"}and on(alert_id)(gjallarhorn:alert:open{alertname="VoterNotPromoted"}and <<fired>>)),"alert_id","/","cluster")or gjallarhorn:current{alertname="VoterNotPromoted"}and on(cluster)(quorum_voters_online and on(cluster)quorum_members_online)
+      observed: |-
+        label_join(
+          # The fault.
+          max by (cluster) (quorum_members_online{role="standby"}) > 0
+          and on (cluster)
+          max by (cluster) (quorum_voters_online) < 3
+          # What keeps it firing.
+          or on (cluster) (
+            gjallarhorn:last{alertname="VoterNotPromoted"}
+            and on (cluster) max by (cluster) (quorum_voters_online) < 3
+          )
+          and on (cluster) (gjallarhorn:held{alertname="VoterNotPromoted"} >= <<for_seconds>> or gjallarhorn:held{alertname="VoterNotPromoted"} and on (alert_id) (gjallarhorn:alert:open{alertname="VoterNotPromoted"} and <<fired>>)),
+          "alert_id", "/", "cluster"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="VoterNotPromoted"}
+        and on (cluster) (quorum_voters_online and on (cluster) quorum_members_online)
   Watchdog:
     set: essential
     file: watching
@@ -1839,7 +3172,19 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
-      observed: label_join(gjallarhorn:term:certificate_days<<<days>> unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])>0 and house_certificate_expiry_timestamp_seconds>time()),"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
+      observed: |-
+        label_join(
+          # The fault.
+          gjallarhorn:term:certificate_days < <<days>>
+          unless on (target) (
+            changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
+            and house_certificate_expiry_timestamp_seconds > time()
+          ),
+          "alert_id", "/", "target"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="WebsiteCertExpiring"}
+        and on (target) (gjallarhorn:term:certificate_days)
       annotations:
         condition: house_certificate_expiry_timestamp_seconds - time() < <<days>> * 86400
   WebsiteDown:
@@ -1848,7 +3193,20 @@ alerts:
     rules:
     - severity: warning
       wait: 600
-      observed: label_join(gjallarhorn:term:websites==0 unless on()min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0 or on(target)(gjallarhorn:term:websites==0)and on(target)(gjallarhorn:held{alertname="WebsiteDown"}>=<<for_seconds>> or gjallarhorn:held{alertname="WebsiteDown"}and on(alert_id)(gjallarhorn:alert:open{alertname="WebsiteDown"}and <<fired>>)),"alert_id","/","target")or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
+      observed: |-
+        label_join(
+          # The fault.
+          gjallarhorn:term:websites == 0
+          unless on ()
+          min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
+          # What keeps it firing.
+          or on (target) (gjallarhorn:term:websites == 0)
+          and on (target) (gjallarhorn:held{alertname="WebsiteDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="WebsiteDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="WebsiteDown"} and <<fired>>)),
+          "alert_id", "/", "target"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="WebsiteDown"}
+        and on (target) (gjallarhorn:term:websites)
   ZfsDataErrors:
     set: essential
     file: zfs
@@ -1889,7 +3247,38 @@ alerts:
     rules:
     - severity: warning
       wait: 120
-      observed: label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))>0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})>0)and on(job,instance,pool,vdev)(gjallarhorn:held{alertname="ZfsDeviceErrors"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsDeviceErrors"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsDeviceErrors"}and <<fired>>)))*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
+      observed: |-
+        label_join(
+          # The fault.
+          (
+            (
+              sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+                zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+              ))
+              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+            )
+            * on (job, instance, pool, vdev) group_left (state) (
+              topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
+              or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
+            )
+            > 0
+            unless on (job, instance, pool, vdev) zfs_disk_earlier_errors{was="faulted"}
+            # What keeps it firing.
+            or on (job, instance, pool, vdev) (
+              sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+                zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+              ))
+              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
+            )
+            and on (job, instance, pool, vdev) (gjallarhorn:held{alertname="ZfsDeviceErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDeviceErrors"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsDeviceErrors"} and <<fired>>))
+          )
+          * on (job, instance, pool, vdev) group_left (alert_subject) topk by (job, instance, pool, vdev) (1, label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")) ^ 0,
+          "alert_id", "/", "job", "instance", "pool", "vdev"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsDeviceErrors"}
+        and on (job, instance, pool) zfs_vdev_errors_total
+        and on (job, instance, pool) zfs_vdev_info
   ZfsDiskDropped:
     set: essential
     file: zfs
@@ -1921,7 +3310,33 @@ alerts:
     rules:
     - severity: warning
       wait: 3000
-      observed: label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>=<<times>> and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m>=<<times>> or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+<<times>>)/2)and on(job,instance,pool,vdev)(gjallarhorn:held{alertname="ZfsDiskLagging"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskLagging"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsDiskLagging"}and <<fired>>)))*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio<<<times>> unless on(alert_subject)vector(1))or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)topk by(job,instance,pool,vdev)(1,zfs_disk_info)<<<times>>
+      observed: |-
+        label_join(
+          # The fault.
+          (
+            zfs_vdev_slowdown_ratio
+            * on (job, instance, pool, vdev) group_left (name, serial)
+            topk by (job, instance, pool, vdev) (1, zfs_disk_info) >= <<times>>
+            and on (pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= <<times>>
+            # What keeps it firing.
+            or on (job, instance, pool, vdev) (
+              zfs_vdev_slowdown_ratio
+              * on (job, instance, pool, vdev) group_left (name, serial)
+              topk by (job, instance, pool, vdev) (1, zfs_disk_info) > (1 + <<times>>) / 2
+            )
+            and on (job, instance, pool, vdev) (gjallarhorn:held{alertname="ZfsDiskLagging"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskLagging"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskLagging"} and <<fired>>))
+          )
+          * on (job, instance, pool, vdev) group_left (alert_subject) topk by (job, instance, pool, vdev) (1, label_replace(zfs_disk_info, "alert_subject", "$1", "guid", "(.*)")) ^ 0,
+          "alert_id", "/", "job", "instance", "pool", "vdev"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsDiskLagging"}
+        and on (job, instance, alert_subject) (
+          label_replace(zfs_disk_info, "alert_subject", "$1", "guid", "(.*)") and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio < <<times>> unless on (alert_subject) vector(1)
+        )
+        or gjallarhorn:current{alertname="ZfsDiskLagging"} and on (job, instance, pool, vdev, alert_subject) zfs_vdev_slowdown_ratio
+        * on (job, instance, pool, vdev) group_left (name, serial)
+        topk by (job, instance, pool, vdev) (1, zfs_disk_info) < <<times>>
       annotations:
         condition: zfs_vdev_slowdown_ratio >= <<times>>
         description: This disk keeps taking at least <<times>> times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
@@ -1936,8 +3351,33 @@ alerts:
     - severity: warning
       wait: 120
       observed: |-
-        label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-        -on(job,instance,pool,vdev)group_left()min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))>0 or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])>0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)(gjallarhorn:held{alertname="ZfsDiskSlow"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskSlow"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsDiskSlow"}and <<fired>>)))*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
+        label_join(
+          # The fault.
+          (
+            (
+              zfs_vdev_slow_ios_total
+              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+            )
+            - on (job, instance, pool, vdev) group_left ()
+            min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
+            > 0
+            # What keeps it firing.
+            or on (job, instance, pool, vdev) (
+              max without (alert_id, alert_subject) (gjallarhorn:last{alertname="ZfsDiskSlow"})
+              # Another disk may have its name now.
+              and on (job, instance, pool, vdev) (label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)") and on (vdev, alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
+              and on (job, instance, pool, vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)
+            )
+            and on (job, instance, pool, vdev) (gjallarhorn:held{alertname="ZfsDiskSlow"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskSlow"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskSlow"} and <<fired>>))
+          )
+          * on (job, instance, pool, vdev) group_left (alert_subject) topk by (job, instance, pool, vdev) (1, label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")) ^ 0,
+          "alert_id", "/", "job", "instance", "pool", "vdev"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsDiskSlow"}
+        and on (job, instance, pool) zfs_vdev_slow_ios_total
+        and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
+        and on (job, instance, pool) zfs_vdev_info
   ZfsErrorsOnMostDisks:
     set: essential
     file: zfs
@@ -1971,11 +3411,20 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_join(gjallarhorn:term:percent_full>=<<percent>>
-        or on(job,instance,pool)(gjallarhorn:term:percent_full>=<<percent>>-2)and on(job,instance,pool)(gjallarhorn:held{alertname="ZfsPoolCapacity"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolCapacity"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsPoolCapacity"}and <<fired>>)),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
+        label_join(
+          # The fault.
+          gjallarhorn:term:percent_full >= <<percent>>
+          # What keeps it firing.
+          or on (job, instance, pool) (gjallarhorn:term:percent_full >= <<percent>> - 2)
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsPoolCapacity"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolCapacity"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolCapacity"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsPoolCapacity"}
+        and on (job, instance, pool) (gjallarhorn:term:percent_full)
       annotations:
         condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>
-        over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, <<percent>> % full alert cleared'
+        over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, <<percent>> % full alert cleared'
   ZfsPoolDegraded:
     set: essential
     file: zfs
@@ -1986,7 +3435,26 @@ alerts:
     rules:
     - severity: warning
       wait: 15
-      observed: label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)(gjallarhorn:held{alertname="ZfsPoolDegraded"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolDegraded"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsPoolDegraded"}and <<fired>>)),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+      observed: |-
+        label_join(
+          # The fault.
+          zfs_pool_state{state="degraded"} == 1
+          unless on (job, instance, pool) (
+            min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
+            unless on (job, instance, pool) zfs_pool_redundancy_remaining
+          )
+          or (zfs_pool_state{state="degraded"} == 0) + 1 and on (job, instance, pool) zfs_pool_failed_disks
+          # What keeps it firing.
+          or on (job, instance, pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1)
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsPoolDegraded"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolDegraded"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolDegraded"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsPoolDegraded"}
+        and on (job, instance, pool) (
+          zfs_pool_state{state="degraded"} == 0
+          unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
+        )
   ZfsPoolFillingUp:
     set: essential
     file: datasets
@@ -2009,7 +3477,25 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
-      observed: label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)>0))<=<<days>> and count by(job,instance,pool)((gjallarhorn:term:growth)*(<<days>>+16)>on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4>0))<=<<days>>+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)(gjallarhorn:held{alertname="ZfsPoolFillingUp"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFillingUp"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsPoolFillingUp"}and <<fired>>)),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
+      observed: |-
+        label_join(
+          # The fault.
+          ceil(gjallarhorn:term:low_0 / (quantile by (job, instance, pool) (1 / 3, gjallarhorn:term:growth) > 0)) <= <<days>>
+          and count by (job, instance, pool) (
+            (gjallarhorn:term:growth) * (<<days>> + 16) > on (job, instance, pool) group_left () gjallarhorn:term:low_0
+          ) == 4
+          and on (job, instance, pool) zfs_pool_available_bytes
+          # What keeps it firing.
+          or on (job, instance, pool) (
+            ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= <<days>> + 16
+            and on (job, instance, pool) zfs_pool_available_bytes
+          )
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFillingUp"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFillingUp"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsPoolFillingUp"}
+        and on (job, instance, pool) (zfs_pool_available_bytes and on (job, instance, pool) gjallarhorn:term:low_before)
       annotations:
         condition: predict_linear(zfs_pool_available_bytes[4d], <<days>> * 86400) <= 0
   ZfsPoolFull:
@@ -2043,12 +3529,30 @@ alerts:
     rules:
     - severity: critical
       wait: 300
-      observed: label_join(gjallarhorn:term:percent_full>=<<percent>> and on(job,instance,pool)(zfs_pool_available_bytes+<<hours>>*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-<<hours>>*3600*deriv(zfs_pool_allocated_bytes[6h]))<=0.001*zfs_pool_size_bytes or on(job,instance,pool)(gjallarhorn:term:percent_full>=<<percent>>-1)and on(job,instance,pool)(gjallarhorn:held{alertname="ZfsPoolFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsPoolFull"}and <<fired>>)),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
+      observed: |-
+        label_join(
+          # The fault.
+          gjallarhorn:term:percent_full >= <<percent>>
+          and on (job, instance, pool)
+          (
+            zfs_pool_available_bytes + <<hours>> * 3600 * deriv(zfs_pool_available_bytes[6h])
+            or
+            zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32, 128 * 2^30)
+            - zfs_pool_allocated_bytes - <<hours>> * 3600 * deriv(zfs_pool_allocated_bytes[6h])
+          ) <= 0.001 * zfs_pool_size_bytes
+          # What keeps it firing.
+          or on (job, instance, pool) (gjallarhorn:term:percent_full >= <<percent>> - 1)
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsPoolFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFull"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsPoolFull"}
+        and on (job, instance, pool) (gjallarhorn:term:percent_full)
       annotations:
         condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>
         description: |-
           The pool is full, or will be within <<hours>> hours at this rate. Then every write fails with "no space left on device".
-          {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}} In {{.Labels.holder}}: {{humanize1024 .Value}}B, most in {{.Labels.dataset}}.{{end}}
+          {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
   ZfsPoolMissing:
     set: essential
     file: zfs
@@ -2102,8 +3606,14 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_join((zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds)><<seconds>>,"alert_id","/","job","instance","pool")
-        or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
+        label_join(
+          # The fault.
+          (zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds) > <<seconds>>,
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsPoolStalled"}
+        and on (job, instance, pool) (zfs_pool_txg_syncing_seconds)
       annotations:
         condition: zfs_pool_stalled_seconds > <<seconds>>
   ZfsPoolSuspended:
@@ -2138,8 +3648,37 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining>=0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}offset 2m==1))
-        or(max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining<0)or max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[<<opening_minutes>>m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}offset <<opening_minutes>>m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)(gjallarhorn:held{alertname="ZfsPoolUnavailable"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolUnavailable"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"}and <<fired>>)),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
+        label_join(
+          # The fault.
+          max by (job, instance, pool) (
+            zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} == 1 and on (job, instance, pool) (
+              zfs_vdev_damaged unless on (job, instance, pool) zfs_pool_redundancy_remaining >= 0
+              or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m]) == 1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m == 1
+            )
+          )
+          or
+          (
+            max by (job, instance, pool) (zfs_pool_state{state="transitioning"}) == 1
+            and on (job, instance, pool) zfs_pool_redundancy_remaining < 0
+          )
+          or
+          max by (job, instance, pool) (
+            min_over_time(zfs_pool_state{state="transitioning"}[<<opening_minutes>>m]) == 1
+            and on (job, instance, pool) zfs_pool_state{state="transitioning"} == 1
+            and on (job, instance, pool) zfs_pool_state{state="transitioning"} offset <<opening_minutes>>m == 1
+            unless on (job, instance, pool) zfs_pool_redundancy_remaining
+          )
+          # What keeps it firing.
+          or on (job, instance, pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1)
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsPoolUnavailable"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolUnavailable"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsPoolUnavailable"}
+        and on (job, instance, pool) (
+          zfs_pool_state
+          unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
+        )
   ZfsQuotaNearlyFull:
     set: essential
     file: datasets
@@ -2161,12 +3700,35 @@ alerts:
     rules:
     - severity: warning
       wait: 900
-      observed: label_join((gjallarhorn:term:percent_of_quota>=<<percent>>)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))or on(job,instance,pool,dataset)gjallarhorn:term:percent_of_quota>=<<percent>> or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota>=<<percent>>-5)and on(job,instance,pool,dataset)(gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsQuotaNearlyFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull"}and <<fired>>)),"alert_id","/","job","instance","pool","dataset")or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
+      observed: |-
+        label_join(
+          # The fault.
+          (gjallarhorn:term:percent_of_quota >= <<percent>>)
+          * on (job, instance, pool, dataset) group_left (namespace, persistentvolumeclaim) topk by (job, instance, pool, dataset) (1,
+            label_replace(
+              label_replace(zfs_dataset_claim_info{claim!=""}, "namespace", "$1", "claim_namespace", "(.*)"),
+              "persistentvolumeclaim", "$1", "claim", "(.*)"
+            )
+            or
+            zfs_dataset_claim_info{claim=""}
+            * on (volume) group_left (namespace, persistentvolumeclaim)
+            topk by (volume) (1, label_replace(kube_persistentvolumeclaim_info{volumename!=""}, "volume", "$1", "volumename", "(.*)"))
+          )
+          or on (job, instance, pool, dataset)
+          gjallarhorn:term:percent_of_quota >= <<percent>>
+          # What keeps it firing.
+          or on (job, instance, pool, dataset) (gjallarhorn:term:percent_of_quota >= <<percent>> - 5)
+          and on (job, instance, pool, dataset) (gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool", "dataset"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}
+        and on (job, instance, pool, dataset) (gjallarhorn:term:percent_of_quota)
       annotations:
         condition: 100 * zfs_dataset_quota_used_ratio >= <<percent>>
         description: |-
-          When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
-          {{- range query (printf `topk(1,zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}>0 and on(instance,dataset)zfs_dataset_quota_used_ratio{kind="quota"}>=(<<percent>>-5)/100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
+          When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has.
+          {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (<<percent>> - 5) / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{ humanize1024 .Value }}B.{{ end }}
   ZfsRedundancyExhausted:
     set: essential
     file: zfs
@@ -2178,8 +3740,26 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed>0)<=0
-        or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"})<=0)and on(job,instance,pool,vdev)(gjallarhorn:held{alertname="ZfsRedundancyExhausted"}>=<<for_seconds>> or gjallarhorn:held{alertname="ZfsRedundancyExhausted"}and on(alert_id)(gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted"}and <<fired>>)),"alert_id","/","job","instance","pool","vdev")or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+        label_join(
+          # The fault.
+          min by (job, instance, pool, vdev) (
+            zfs_vdev_redundancy_remaining
+            and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed > 0
+          ) <= 0
+          # What keeps it firing.
+          or on (job, instance, pool, vdev) (
+            min by (job, instance, pool, vdev) (
+              zfs_vdev_redundancy_remaining and on (job, instance, pool, vdev) zfs_vdev_info{type="mirror"}
+            ) <= 0
+          )
+          and on (job, instance, pool, vdev) (gjallarhorn:held{alertname="ZfsRedundancyExhausted"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsRedundancyExhausted"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool", "vdev"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}
+        and on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
+        or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on (job, instance, pool) (zfs_pool_redundancy_remaining and on (job, instance, pool) zfs_vdev_redundancy_designed)
+        unless on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
   ZfsResilverStalled:
     set: essential
     file: zfs
@@ -2191,7 +3771,7 @@ alerts:
     - severity: warning
       wait: 10800
       annotations:
-        summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered anything for <<for_words>>. Check dmesg -T'
+        summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has not resilvered anything for <<for_words>>. Check dmesg -T'
   ZfsScrubOverdue:
     set: essential
     file: zfs
@@ -2214,7 +3794,22 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
-      observed: label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400)>=<<days>> unless on(job,instance,pool)(last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
+      observed: |-
+        label_join(
+          # The fault.
+          floor((time() - (
+            gjallarhorn:term:last_scrub
+          )) / 86400) >= <<days>>
+          unless on (job, instance, pool)
+          (
+            last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
+            unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
+          ),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsScrubOverdue"}
+        and on (job, instance, pool) (gjallarhorn:term:last_scrub)
       annotations:
         condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= <<days>> * 86400
   ZfsSpareFailed:

@@ -26,7 +26,10 @@ fn main() -> io::Result<()> {
         "cargo::rustc-env=GJALLARHORN_VERSION={} ({commit})",
         env!("CARGO_PKG_VERSION")
     );
-    pack("rules", &["essential", "house", "optional"], "yaml")?;
+    let sets = ["essential", "house", "optional"];
+    for top in ["rules", "rules/plain", "rules/source"] {
+        pack(top, &sets, "yaml")?;
+    }
     pack("dashboards", &["."], "json")
 }
 
@@ -36,7 +39,7 @@ fn main() -> io::Result<()> {
 fn pack(top: &str, directories: &[&str], ending: &str) -> io::Result<()> {
     let out = std::env::var("OUT_DIR").map_err(io::Error::other)?;
     let mut packed = GzEncoder::new(
-        fs::File::create(format!("{out}/{top}.gz"))?,
+        fs::File::create(format!("{out}/{}.gz", top.replace('/', "-")))?,
         Compression::default(),
     );
     for directory in directories {

@@ -27,7 +27,8 @@ pub fn rule_files(root: &Path) -> Result<Generated> {
     let rules = root.join("rules");
     let folders = gjallarhorn_rules::SETS
         .iter()
-        .map(|set| (rules.join(set), ".yaml"))
+        .flat_map(|set| [rules.join(set), rules.join("plain").join(set)])
+        .map(|folder| (folder, ".yaml"))
         .collect();
     Ok(Generated {
         files: gjallarhorn_rules::compile_all(&rules)?,

@@ -24,6 +24,11 @@ pub struct Destination {
     /// Replace files that differ, such as those of an earlier version
     #[arg(long)]
     force: bool,
+    /// Write plain rules: one `expr` and `for` for each alert, to edit, or for vmalert, Thanos and
+    /// Mimir
+    // The command `rules` shows it.
+    #[arg(long, hide = true)]
+    plain: bool,
 }
 
 impl Destination {
@@ -32,25 +37,50 @@ impl Destination {
     /// # Errors
     /// A file cannot be written, or exists with another content.
     pub fn write_rules(&self) -> Result<String> {
-        let link = format!(
-            "runbook_url: {}/",
-            self.router_url.as_deref().unwrap_or_default()
-        );
+        let shipped: Vec<_> = if self.plain {
+            packed::plain_rule_files().collect()
+        } else {
+            packed::rule_files().collect()
+        };
         let mut files = Vec::new();
-        for (set, name, text) in packed::rule_files() {
+        for (set, name, text) in shipped {
             // As in the Debian package, only the other sets have a directory of their own.
             let path = if set == "essential" {
                 format!("{name}.yaml")
             } else {
                 format!("{set}/{name}.yaml")
             };
-            files.push((PathBuf::from(path), text.replace("runbook_url: /", &link)));
+            files.push((path, text.to_owned()));
         }
-        let folder = self.write(files)?;
+        let folder = self.write_rule_files(files)?;
         Ok(format!(
             "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml.\n\
              The directories `house` (for other exporters) and `optional` have more rules.\n"
         ))
+    }
+
+    /// Whether the plain rules are wanted.
+    #[must_use]
+    pub fn is_plain(&self) -> bool {
+        self.plain
+    }
+
+    /// Whether the folder has a file of this name.
+    #[must_use]
+    pub fn has(&self, name: &str) -> bool {
+        self.folder.join(name).exists()
+    }
+
+    /// Writes rule files, given by their names and texts. Returns the absolute folder.
+    ///
+    /// # Errors
+    /// A file cannot be written, or exists with another content.
+    pub fn write_rule_files(&self, files: Vec<(String, String)>) -> Result<String> {
+        let router = self.router_url.as_deref().unwrap_or_default();
+        let link = format!("runbook_url: {router}/");
+        let files = files.into_iter();
+        let linked = files.map(|(name, text)| (name.into(), text.replace("runbook_url: /", &link)));
+        self.write(linked.collect())
     }
 
     /// Writes the dashboards, and returns what to do next.
@@ -58,6 +88,7 @@ impl Destination {
     /// # Errors
     /// A file cannot be written, or exists with another content.
     pub fn write_dashboards(&self) -> Result<String> {
+        ensure!(!self.plain, "--plain is a flag of the command `rules`");
         let folder = self.write(dashboards(self.router_url.as_deref()))?;
         Ok(format!(
             "Wrote the dashboards. Import {folder}/*.json in Grafana.\n"
@@ -147,6 +178,7 @@ mod tests {
             folder: folder.path().to_owned(),
             router_url: None,
             force: false,
+            plain: false,
         }
     }
 

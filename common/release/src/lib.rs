@@ -3,9 +3,11 @@
 
 mod files;
 mod packed;
+mod table;
 
 pub use files::{Destination, dashboards};
-pub use packed::rule_files;
+pub use packed::{rule_files, rule_sources};
+pub use table::{AlertRule, essential_rules};
 
 /// The version and the commit: `0.2.0 (79700ba5)`.
 pub const VERSION: &str = env!("GJALLARHORN_VERSION");

@@ -7,13 +7,28 @@ use flate2::bufread::GzDecoder;
 
 static RULES: LazyLock<String> =
     LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/rules.gz"))));
+static PLAIN: LazyLock<String> =
+    LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/rules-plain.gz"))));
+static SOURCES: LazyLock<String> =
+    LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/rules-source.gz"))));
 static DASHBOARDS: LazyLock<String> =
     LazyLock::new(|| unpack(include_bytes!(concat!(env!("OUT_DIR"), "/dashboards.gz"))));
 
-/// The plain rule files: the set (`essential`, `house` or `optional`), the name without its ending,
+/// The default rule files: the set (`essential`, `house` or `optional`), the name without its ending,
 /// and the text of each.
 pub fn rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     files(&RULES)
+}
+
+/// The same for the plain rules.
+pub(crate) fn plain_rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'static str)>
+{
+    files(&PLAIN)
+}
+
+/// The same for the sources of both.
+pub fn rule_sources() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
+    files(&SOURCES)
 }
 
 /// The name without its ending, and the text of each dashboard.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::compact;
 use crate::file::Rule;
+use crate::layout::{self, bracketed, indented};
 use crate::memory::{CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED, OPEN, VALUE, with_state};
 use crate::source::{Alert, Group};
 use crate::template::Names;
@@ -50,19 +50,19 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
         .insert("severity".to_owned(), alert.labels.severity.clone());
     for (key, text) in &alert.annotations {
         rule.annotations
-            .insert(key.clone(), compact::template(&names.fill(text)?));
+            .insert(key.clone(), layout::template(&names.fill(text)?));
     }
     let check = if alert.remembered == Some(false) {
-        rule.expr = names.expression(&alert.expr)?;
+        rule.expr = names.fill(&alert.expr)?;
         rule.wait = (alert.wait.0 > 0).then(|| format!("{}s", alert.wait.0));
         None
     } else if let Some(fires) = &alert.fires {
-        rule.expr = names.expression(fires)?;
+        rule.expr = names.fill(fires)?;
         Some(check(group, alert, values, &mut names)?)
     } else {
         rule.expr = own(VALUE, group, alert);
         if alert.wait.0 > 0 {
-            rule.expr += &format!("and {LASTED} >= {}", values.wait_seconds);
+            rule.expr += &format!(" and {LASTED} >= {}", values.wait_seconds);
         }
         // Prometheus drops a label whose value is empty.
         rule.labels
@@ -141,18 +141,19 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         }
     };
 
-    let mut fault = names.expression(&alert.expr)?;
+    let mut fault = names.fill(&alert.expr)?;
     if let Some(stays) = &alert.stays {
         let firing = firing(&own(HELD, group, alert));
         fault += &format!(
-            "\nor on ({labels}) ({}) and on ({labels}) {firing}",
-            names.expression(stays)?
+            "\n# What keeps it firing.\nor on ({labels}) {}\nand on ({labels}) {firing}",
+            bracketed(&names.fill(stays)?)
         );
     }
     if let Some(subject) = &alert.subject {
-        let subject = names.expression(subject)?;
+        let subject = bracketed(&format!("1, {}", names.fill(subject)?));
         fault = format!(
-            "({fault})\n* on ({labels}) group_left (alert_subject) topk by ({labels}) (1, {subject}) ^ 0"
+            "{}\n* on ({labels}) group_left (alert_subject) topk by ({labels}) {subject} ^ 0",
+            bracketed(&fault)
         );
     }
     let mut seen = current;
@@ -163,7 +164,7 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
             alert.clears_after.0
         );
         seen = format!(
-            "({} or on (alert_id) {seen})",
+            "(\n  {}\n  or on (alert_id) {seen}\n)",
             with_state(&recent, "clearing")
         );
     }
@@ -171,10 +172,11 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         .iter()
         .map(|label| format!(", \"{label}\""))
         .collect();
-    let healthy = matched(&names.expression(healthy)?, identity);
-    let expr = compact::two_lines(&format!(
-        "label_join({fault}, \"alert_id\", \"/\"{id})\nor {seen} {healthy}"
-    ));
+    let healthy = matched(&names.fill(healthy)?, identity);
+    let expr = format!(
+        "label_join(\n  # The fault.\n  {},\n  \"alert_id\", \"/\"{id}\n)\n# The data that shows health.\nor {seen}\n{healthy}",
+        indented(&fault, 2)
+    );
     let labels = [
         ("alertname", &alert.name),
         ("severity", &alert.labels.severity),
@@ -195,7 +197,7 @@ pub(crate) fn matched(data: &str, identity: &[String]) -> String {
     if data.starts_with("on (") {
         format!("and {data}")
     } else {
-        format!("and on ({}) ({data})", identity.join(", "))
+        format!("and on ({}) {}", identity.join(", "), bracketed(data))
     }
 }
 
@@ -224,9 +226,7 @@ fn evidence(group: &Group, alert: &Alert) -> String {
 
 /// The annotation `condition`, for people who read the alert without the router.
 fn condition(alert: &Alert, names: &mut Names) -> Result<String> {
-    let condition = names
-        .expression(alert.condition.as_ref().unwrap_or(&alert.expr))?
-        .replace('\n', " ");
+    let condition = layout::one_line(&names.fill(alert.condition.as_ref().unwrap_or(&alert.expr))?);
     ensure!(
         condition.len() <= LONGEST_CONDITION,
         "`condition` is missing or too long: the main part of `expr`"

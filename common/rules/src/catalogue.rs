@@ -308,7 +308,7 @@ mod tests {
                 .observed
                 .as_ref()
                 .unwrap()
-                .contains("t><<limit>>-3")
+                .contains("t > <<limit>> - 3")
         );
         assert_eq!(
             Vec::from_iter(alert.rules[0].annotations.keys()),

@@ -21,7 +21,7 @@ pub const SETTING: &str = "gjallarhorn:alert:setting";
 /// The label with the shipped severity, on an alert that has another one.
 pub const DEFAULT_SEVERITY: &str = "default_severity";
 
-const HEADER: &str = "# Written by `gjallarhorn-router alerts apply` from the alert settings. Change those, and not this file.\n";
+pub(crate) const HEADER: &str = "# Written by `gjallarhorn-router alerts apply` from the alert settings. Change those, and not this file.\n";
 /// Matches a recorded series with its series of `ALERTS`. `rules` is the label that the router adds
 /// for routes.
 const SAME_ALERT: &str =
@@ -39,21 +39,11 @@ pub fn rule_file(
     file: &str,
     plain: &str,
 ) -> Result<Option<String>> {
-    let alerts = || {
-        catalogue
-            .alerts
-            .iter()
-            .filter(|(_, alert)| alert.set == set && alert.file == file)
-    };
-    // The rules of an alert that was switched off are still needed, to end it.
-    if !alerts().any(|(name, alert)| settings.includes(alert) || settings.alerts.contains_key(name))
-    {
+    if !is_wanted(catalogue, settings, set, file) {
         return Ok(None);
     }
-    let cases = alerts().map(|(name, alert)| (name.as_str(), (alert, settings.cases(name, alert))));
-    let is_shipped =
-        |cases: &[Case]| matches!(cases, [only] if only.is_on && !only.values.changes_something());
-    let changed: BTreeMap<_, _> = cases.filter(|(_, (_, cases))| !is_shipped(cases)).collect();
+    let mut changed = changed(catalogue, settings);
+    changed.retain(|_, (alert, _)| alert.set == set && alert.file == file);
     if changed.is_empty() {
         return Ok(Some(plain.to_owned()));
     }
@@ -61,7 +51,29 @@ pub fn rule_file(
     for group in &mut rules.groups {
         group.rules = change_group(&group.rules, &changed)?;
     }
-    Ok(Some(format!("{HEADER}{}", yaml_serde::to_string(&rules)?)))
+    rules.text(HEADER, catalogue).map(Some)
+}
+
+pub(crate) fn is_wanted(catalogue: &Catalogue, settings: &Settings, set: &str, file: &str) -> bool {
+    let alerts = catalogue.alerts.iter();
+    let mut own = alerts.filter(|(_, alert)| alert.set == set && alert.file == file);
+    // The rules of an alert that was switched off are still needed, to end it.
+    own.any(|(name, alert)| settings.includes(alert) || settings.alerts.contains_key(name))
+}
+
+/// Alerts with their cases, by their names.
+pub(crate) type Changed<'a> = BTreeMap<&'a str, (&'a Alert, Vec<Case>)>;
+
+/// The alerts that are off, or not as they are shipped.
+pub(crate) fn changed<'a>(catalogue: &'a Catalogue, settings: &Settings) -> Changed<'a> {
+    let mut changed = Changed::new();
+    for (name, alert) in &catalogue.alerts {
+        let cases = settings.cases(name, alert);
+        if !matches!(&cases[..], [only] if only.is_on && !only.values.changes_something()) {
+            changed.insert(name, (alert, cases));
+        }
+    }
+    changed
 }
 
 /// The names of the groups in a rule file, each with the labels of its rules [`SETTING`].
@@ -84,10 +96,7 @@ pub fn recorded_settings(text: &str) -> Result<BTreeMap<String, Vec<BTreeMap<Str
         .collect())
 }
 
-fn change_group(
-    plain: &[Rule],
-    changed: &BTreeMap<&str, (&Alert, Vec<Case>)>,
-) -> Result<Vec<Rule>> {
+pub(crate) fn change_group(plain: &[Rule], changed: &Changed<'_>) -> Result<Vec<Rule>> {
     let (mut rules, mut switched_off) = (Vec::new(), Vec::new());
     for rule in plain {
         let name = rule
@@ -138,11 +147,11 @@ fn change_group(
 }
 
 /// One rule of an alert, for one case.
-struct Variant<'a> {
-    name: &'a str,
-    alert: &'a Alert,
-    template: &'a Template,
-    case: &'a Case,
+pub(crate) struct Variant<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) alert: &'a Alert,
+    pub(crate) template: &'a Template,
+    pub(crate) case: &'a Case,
 }
 
 /// A condition on a label.
@@ -233,11 +242,16 @@ impl Variant<'_> {
         )
     }
 
-    fn wait(&self) -> u64 {
+    pub(crate) fn severity(&self) -> &str {
+        let set = self.case.values.severity.as_deref();
+        set.unwrap_or(&self.template.severity)
+    }
+
+    pub(crate) fn wait(&self) -> u64 {
         self.case.values.wait.unwrap_or(self.template.wait)
     }
 
-    fn numbers(&self) -> impl Iterator<Item = (&String, f64)> {
+    pub(crate) fn numbers(&self) -> impl Iterator<Item = (&String, f64)> {
         let set = &self.case.values.numbers;
         self.alert
             .numbers
@@ -263,6 +277,11 @@ impl Variant<'_> {
         let expr = self
             .fill(self.template.observed.as_deref().unwrap_or(plain))
             .replace("<<fired>>", &self.fired());
+        self.scoped(expr)
+    }
+
+    /// Keeps of an expression what is about the hosts, pools or backups of this case.
+    pub(crate) fn scoped(&self, expr: String) -> String {
         self.filters()
             .fold(expr, |expr, filter| filter.apply(&expr))
     }
@@ -290,12 +309,7 @@ impl Variant<'_> {
     /// The record of the setting, the rules that end the alerts of other severities, and the
     /// alerting rule.
     fn rules(&self, plain: &Rule) -> Vec<Rule> {
-        let severity = self
-            .case
-            .values
-            .severity
-            .as_deref()
-            .unwrap_or(&self.template.severity);
+        let severity = self.severity();
         let mut rules = vec![self.record()];
         for other in SEVERITIES
             .into_iter()
@@ -385,6 +399,12 @@ impl Variant<'_> {
                 .iter()
                 .map(|(key, text)| (key.clone(), self.fill(text))),
         );
+        self.tell_setting(&mut rule);
+        rule
+    }
+
+    /// Adds the setting to the description, and the numbers in force for the router's graphs.
+    pub(crate) fn tell_setting(&self, rule: &mut Rule) {
         if self.case.is_on && self.case.values.changes_something() {
             let sentence = format!(" Your setting: {}.", self.case.words(self.alert));
             rule.annotations
@@ -396,9 +416,9 @@ impl Variant<'_> {
             .numbers()
             .map(|(name, value)| format!("{name}={value}"))
             .collect();
-        rule.annotations
-            .extend((!numbers.is_empty()).then(|| ("numbers".to_owned(), numbers.join(" "))));
-        rule
+        if !numbers.is_empty() {
+            rule.annotations.insert("numbers".into(), numbers.join(" "));
+        }
     }
 }
 

@@ -2,14 +2,43 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::Result;
 use serde::{Deserialize, Serialize};
 
-#[derive(Deserialize, Serialize)]
+use crate::catalogue::Catalogue;
+
+#[derive(Deserialize)]
 pub(crate) struct File {
     pub(crate) groups: Vec<Group>,
 }
 
-#[derive(Deserialize, Serialize)]
+impl File {
+    /// The text of the file. The rules of an alert get a comment with its source.
+    pub(crate) fn text(&self, header: &str, catalogue: &Catalogue) -> Result<String> {
+        let mut text = format!("{header}groups:\n");
+        for group in &self.groups {
+            text += &format!("- name: {}\n  rules:\n", group.name);
+            for rule in &group.rules {
+                text.push('\n');
+                let name = rule.alert.as_ref().or(rule.labels.get("alertname"));
+                if let Some((name, alert)) =
+                    name.and_then(|name| catalogue.alerts.get_key_value(name))
+                {
+                    text += &format!(
+                        "  # {name}, from rules/source/{}/{}.yaml\n",
+                        alert.set, alert.file
+                    );
+                }
+                for line in yaml_serde::to_string(&[rule])?.lines() {
+                    text += &format!("  {line}\n");
+                }
+            }
+        }
+        Ok(text)
+    }
+}
+
+#[derive(Deserialize)]
 pub(crate) struct Group {
     pub(crate) name: String,
     pub(crate) rules: Vec<Rule>,

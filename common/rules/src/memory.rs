@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use anyhow::Result;
 use serde::Deserialize;
 
-use crate::compact;
 use crate::file::Rule;
 use crate::template::Names;
 
@@ -74,7 +73,7 @@ impl Memory {
         let built_in = built_in.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let mut names = Names::new(memory.terms.clone().into_iter().chain(built_in));
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
-            rule.expr = compact::two_lines(&names.expression(&rule.expr)?);
+            rule.expr = names.fill(&rule.expr)?;
             rule.labels
                 .insert("alert_group".to_owned(), group.to_owned());
         }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, ensure};
 
 use crate::alert::{matched, own};
-use crate::compact;
 use crate::file::Rule;
+use crate::layout;
 use crate::memory::{CHECK, CURRENT};
 use crate::source::{Alert, Group};
 use crate::template::Names;
@@ -25,7 +25,7 @@ pub(crate) fn rule(group: &Group) -> Result<Option<Rule>> {
     }
     let clause =
         |(clause, alerts): (&String, &Vec<&Alert>)| clause.replace(OPEN, &selector(group, alerts));
-    let expr = compact::two_lines(&shared.iter().map(clause).collect::<Vec<_>>().join("\nor "));
+    let expr = shared.iter().map(clause).collect::<Vec<_>>().join("\nor ");
     let labels = [
         ("alert_state".to_owned(), "removed".to_owned()),
         ("alert_group".to_owned(), group.name.clone()),
@@ -48,8 +48,13 @@ fn clauses(group: &Group, alert: &Alert) -> Result<Vec<String>> {
     );
     let mut clauses = Vec::new();
     for text in group.removed.iter().chain(&alert.removed) {
-        for sign in names.expression(text)?.split(&format!("\nor {OPEN} and ")) {
-            clauses.push(format!("{OPEN} {}", matched(sign, identity)).replace('\n', " "));
+        // Alerts share a clause even if their comments differ.
+        let text = layout::without_comments(&names.fill(text)?);
+        for sign in text.split(&format!("\nor {OPEN} and ")) {
+            clauses.push(layout::indented(
+                &format!("{OPEN}\n{}", matched(sign, identity)),
+                2,
+            ));
         }
     }
     // The rules of memory.yaml end the alerts of a target that is no longer scraped.

@@ -20,6 +20,12 @@ pub(crate) struct Group {
     /// Parts of expressions, by name.
     #[serde(default)]
     pub(crate) terms: BTreeMap<String, String>,
+    /// The terms that are different in the plain rules.
+    #[serde(default)]
+    pub(crate) plain_terms: BTreeMap<String, String>,
+    /// The roles of the exporter for which its alerts can fire; none if they are about any.
+    #[serde(default)]
+    pub(crate) roles: Vec<String>,
     /// The terms that are evaluated once, by a recording rule. A later one may use an earlier one.
     #[serde(default)]
     pub(crate) recorded: Vec<String>,
@@ -60,6 +66,10 @@ pub(crate) struct Alert {
     pub(crate) wait: Span,
     /// The fault.
     pub(crate) expr: String,
+    /// The fault in the plain rule, if that is not `expr`.
+    pub(crate) plain: Option<String>,
+    /// In place of those of its group.
+    pub(crate) roles: Option<Vec<String>>,
     /// The main part of a long `expr`, for people.
     pub(crate) condition: Option<String>,
     /// What keeps the alert firing, but would not start it.
@@ -127,6 +137,15 @@ impl TryFrom<String> for Span {
 }
 
 impl Span {
+    /// As Prometheus reads it.
+    pub(crate) fn duration(self) -> String {
+        match self.0 {
+            seconds if seconds % 3600 == 0 => format!("{}h", seconds / 3600),
+            seconds if seconds % 60 == 0 => format!("{}m", seconds / 60),
+            seconds => format!("{seconds}s"),
+        }
+    }
+
     /// As a message says it.
     pub(crate) fn words(self) -> String {
         match self.0 {

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, ensure};
 
+use crate::layout::indented;
+
 /// Terms may use other terms, but not themselves.
 const MAX_DEPTH: usize = 8;
 
@@ -29,9 +31,9 @@ impl Names {
         self.fill_below(text, MAX_DEPTH)
     }
 
-    /// Fills in an expression, and makes it compact.
-    pub(crate) fn expression(&mut self, text: &str) -> Result<String> {
-        Ok(crate::compact::expression(&self.fill(text)?))
+    /// Defines a name, or gives it another value.
+    pub(crate) fn set(&mut self, name: &str, value: String) {
+        self.values.insert(name.to_owned(), value);
     }
 
     fn fill_below(&mut self, text: &str, depth: usize) -> Result<String> {
@@ -53,11 +55,6 @@ impl Names {
         }
         Ok(filled + rest)
     }
-}
-
-/// Indents all lines but the first.
-fn indented(text: &str, spaces: usize) -> String {
-    text.replace('\n', &format!("\n{}", " ".repeat(spaces)))
 }
 
 #[cfg(test)]

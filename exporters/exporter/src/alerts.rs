@@ -1,158 +1,72 @@
-//! Finds the alert rules that use the metrics of a role. The rule files are included in the binary.
-
-use std::sync::LazyLock;
+//! The alerts that can fire for a role, from the table of the rules that are on by default.
 
 use gjallarhorn_metrics::Definition;
-use gjallarhorn_service::config;
-use serde::Deserialize;
+use gjallarhorn_release::essential_rules;
 
-use crate::registry::ROLES;
-
-/// The rule files that are on by default. The file with a role's name has its main alerts, so it
-/// comes first.
-fn rules() -> impl Iterator<Item = &'static str> {
-    let mut files: Vec<_> = gjallarhorn_release::rule_files()
-        .filter(|(set, ..)| *set == "essential")
-        .collect();
-    files.sort_by_key(|(_, name, _)| {
-        ROLES
-            .iter()
-            .position(|kind| kind.name == *name)
-            .unwrap_or(ROLES.len())
+/// The alerts of a role that use a metric of `table`, each with its severities.
+pub(crate) fn listed(role: &str, table: &[&Definition]) -> String {
+    let mut rules: Vec<_> = essential_rules().collect();
+    rules.retain(|rule| rule.roles.is_empty() || rule.roles.iter().any(|one| one == role));
+    rules.retain(|rule| {
+        let mut names = table.iter().map(|family| family.name);
+        names.any(|name| rule.metrics.iter().any(|metric| metric == name))
     });
-    files.into_iter().map(|(.., text)| text)
-}
-
-/// An alert and its severities: some are critical on one host and a warning on another.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Alert {
-    pub(crate) name: String,
-    pub(crate) severities: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct File {
-    groups: Vec<Group>,
-}
-
-#[derive(Deserialize)]
-struct Group {
-    rules: Vec<Rule>,
-}
-
-#[derive(Deserialize)]
-struct Rule {
-    #[serde(default)]
-    record: String,
-    expr: String,
-    #[serde(default)]
-    labels: Labels,
-}
-
-#[derive(Default, Deserialize)]
-struct Labels {
-    alertname: Option<String>,
-    #[serde(default)]
-    severity: String,
-}
-
-/// All rules, each with only the part of its expression that finds the fault. Parsing them takes
-/// seconds on a slow host, so it is done once, at the first use.
-static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
-    let files = rules().filter_map(|text| config::parse::<File>("rules", text).ok());
-    let all = files
-        .flat_map(|file| file.groups)
-        .flat_map(|group| group.rules);
-    all.map(|rule| Rule {
-        expr: fault(&rule.expr).to_owned(),
-        ..rule
-    })
-    .collect()
-});
-
-/// The alerts whose expression uses a metric of one of `tables`, in the order of the rule files.
-pub(crate) fn of(tables: &[&[&Definition]]) -> Vec<Alert> {
-    let mut names: Vec<&str> = tables
-        .iter()
-        .flat_map(|table| table.iter().map(|family| family.name))
-        .collect();
-    let mut alerts: Vec<Alert> = Vec::new();
-    for rule in RULES.iter() {
-        if !words(&rule.expr).any(|word| names.contains(&word)) {
-            continue;
-        }
-        if rule.record.starts_with("gjallarhorn:term:") {
-            names.push(&rule.record);
-        }
-        let Some(name) = rule.labels.alertname.clone() else {
-            continue;
-        };
-        match alerts.iter_mut().find(|alert| alert.name == name) {
-            Some(alert) => alert.severities.push(rule.labels.severity.clone()),
-            None => alerts.push(Alert {
-                name,
-                severities: vec![rule.labels.severity.clone()],
-            }),
-        }
+    if rules.is_empty() {
+        return "none".to_owned();
     }
-    alerts
-}
-
-/// The part of an alert's recording rule that finds the fault. The rest finds the data that shows
-/// health.
-fn fault(expression: &str) -> &str {
-    expression
-        .split_once("\"alert_id\"")
-        .map_or(expression, |(fault, _)| fault)
-}
-
-/// The words of an expression that could be names of metrics.
-fn words(expression: &str) -> impl Iterator<Item = &str> {
-    expression
-        .split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_' && letter != ':')
+    // The file with the name of the role has its main alerts.
+    rules.sort_by_key(|rule| rule.file != role);
+    let mut alerts = Vec::new();
+    for same in rules.chunk_by(|one, other| one.name == other.name) {
+        let severities: Vec<_> = same.iter().map(|rule| rule.severity.as_str()).collect();
+        alerts.push(format!("{} ({})", same[0].name, severities.join(" or ")));
+    }
+    alerts.join(", ")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::registry::ROLES;
     use gjallarhorn_service::families;
 
     #[test]
-    fn every_rule_file_can_be_read() {
-        for text in rules() {
-            let file: File = config::parse("rules", text).unwrap();
-            assert!(!file.groups.is_empty());
+    fn a_role_has_only_the_alerts_that_can_fire_for_it() {
+        for kind in ROLES {
+            let list = listed(kind.name, families::TABLE);
+            let severity = if kind.name == "zfs" {
+                "critical"
+            } else {
+                "warning"
+            };
+            assert!(
+                list.contains(&format!("SourceBlocked ({severity})")),
+                "{list}"
+            );
+            assert!(
+                list.contains(&format!("RoleMissing ({severity})")),
+                "{list}"
+            );
+            assert_eq!(list.contains("Backup"), kind.name == "backup", "{list}");
+            assert_eq!(
+                list.contains("SourceStale"),
+                kind.name != "backup",
+                "{list}"
+            );
         }
     }
 
     #[test]
-    fn rules_are_found_by_their_metrics() {
-        let alerts = |tables: &[&[&Definition]]| {
-            of(tables)
-                .into_iter()
-                .map(|found| found.name)
-                .collect::<Vec<_>>()
-        };
-        assert!(alerts(&[families::TABLE]).contains(&String::from("SourceBlocked")));
-        assert!(!alerts(&[families::TABLE]).contains(&String::from("ZfsPoolSuspended")));
-        assert!(!alerts(&[families::TABLE]).contains(&String::from("NodeSwapOn")));
-        assert!(alerts(&[]).is_empty());
-    }
-
-    #[test]
     fn an_alert_with_two_severities_is_listed_once() {
-        let found = of(&[families::TABLE]);
-        let blocked: Vec<_> = found
-            .iter()
-            .filter(|found| found.name == "SourceBlocked")
-            .collect();
-        assert_eq!(blocked.len(), 1);
-        assert_eq!(blocked[0].severities, ["critical", "warning"]);
+        let list = listed("backup", families::TABLE);
+        assert_eq!(list.matches("BackupLost").count(), 1, "{list}");
+        assert_eq!(listed("zfs", &[]), "none");
     }
 
     #[test]
-    fn a_part_of_a_name_does_not_match() {
-        assert!(words("max(zfs_up{a=\"b\"}[1h]) > 0").any(|word| word == "zfs_up"));
-        assert!(words("zfs_pool_state_old == 1").all(|word| word != "zfs_pool_state"));
+    fn the_rules_name_only_roles_that_exist() {
+        for role in essential_rules().flat_map(|rule| &rule.roles) {
+            assert!(ROLES.iter().any(|kind| kind.name == role), "{role}");
+        }
     }
 }

@@ -227,6 +227,7 @@ pub(crate) enum Verb {
     /// Run a backup job and record how it ended, for a backup that leaves no trace of its own
     Run(job::Job),
     /// Write the alert rules for Prometheus to a directory
+    #[command(mut_arg("plain", |flag| flag.hide(false)))]
     Rules(Destination),
     /// Write the dashboards for Grafana to a directory
     Dashboards(Destination),

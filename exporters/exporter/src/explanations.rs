@@ -123,21 +123,9 @@ pub(crate) fn text(role: &dyn Role, now: Timestamp) -> String {
             left_out.join(", ")
         );
     }
-    let own = alerts::of(&[role.table()]);
-    let shared = alerts::of(&[families::TABLE]);
-    let _ = writeln!(text, "\nAlerts about it: {}.", listed(&own));
-    let _ = writeln!(text, "Alerts if its data is missing: {}.", listed(&shared));
+    let own = alerts::listed(role.name(), role.table());
+    let shared = alerts::listed(role.name(), families::TABLE);
+    let _ = writeln!(text, "\nAlerts about it: {own}.");
+    let _ = writeln!(text, "Alerts if its data is missing: {shared}.");
     text
-}
-
-fn listed(alerts: &[alerts::Alert]) -> String {
-    let names: Vec<String> = alerts
-        .iter()
-        .map(|found| format!("{} ({})", found.name, found.severities.join(" or ")))
-        .collect();
-    if names.is_empty() {
-        String::from("none")
-    } else {
-        names.join(", ")
-    }
 }

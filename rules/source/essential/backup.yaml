@@ -7,6 +7,7 @@
 #   apart (hosts in one repository, schedules of one cluster) and is empty where there is only one.
 groups:
   - name: gjallarhorn-backup
+    roles: [backup]
     terms:
       # The exporter answers, and its configuration does not have this target any more.
       target_gone: |-
@@ -606,7 +607,12 @@ groups:
   # Claims and datasets, each with its copies. `data` is the name, and `reason` stays as it was at first. There may be hundreds of these
   # alerts for months, so they have a group of their own, and the texts of the common ones ask Prometheus nothing.
   - name: gjallarhorn-backup-coverage
+    roles: [backup]
+    plain_terms:
+      # The vmalert of Debian 12 has no `toTime`.
+      day: '{{ humanizeTimestamp .Value | reReplaceAll " .*" "" }}'
     terms:
+      day: '{{ (toTime .Value).Format "2 Jan" }}'
       lists: role="backup",source=~"claims|datasets"
       # The exporter answers, and does not read this list any more.
       list_gone: |-
@@ -729,7 +735,7 @@ groups:
             {{ stripPort $labels.instance }}: ${data}, new claim alert cleared
           action: >-
             Restore it{{ range query (printf `backup_data_predecessor_expiry_timestamp_seconds{instance=%q,data=%q}` $labels.instance $labels.data) }}
-            from the Backup {{ .Labels.velero_backup }}{{ if .Value }} before {{ (toTime .Value).Format "2 Jan" }}{{ end }}{{ end }}. If it was on purpose,
+            from the Backup {{ .Labels.velero_backup }}{{ if .Value }} before ${day}{{ end }}{{ end }}. If it was on purpose,
             set `usual-since` of the target to that day.
           description: >-
             Its earlier data is lost when the older Backups expire.

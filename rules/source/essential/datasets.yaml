@@ -3,6 +3,7 @@
 # They are made like those of zfs.yaml. A boot leaves many datasets locked or unmounted for one cause, so these alerts are per pool.
 groups:
   - name: gjallarhorn-datasets
+    roles: [zfs]
     terms:
       pool_removed: on (job, instance, pool) zfs_pool_removed_timestamp_seconds
       # Not a pool that comes and goes, which may well be imported read-only or without mounts.

@@ -1,6 +1,7 @@
 # Disks of hosts. The alerts about space need the host role or node_exporter, and DiskFailing needs smartctl_exporter.
 groups:
   - name: gjallarhorn-hosts
+    roles: [host]
     terms:
       # The host role and node_exporter have these with the same labels.
       size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
@@ -36,9 +37,11 @@ groups:
       not_listed: |-
         on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
         unless on (job, instance, mountpoint) (host_filesystem_size_bytes or host_filesystem_mounted or host_filesystem_broken)
-      # Parts of texts, after `current_labels`. An alert of an earlier release may lack the mount point.
-      folder: '{{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}'
-      quoted_folder: '{{ or $labels.alert_subject "/" | printf "%q" }}'
+      # Parts of texts, after `find_mount`. An alert of an earlier release may lack the mount point.
+      find_mount: ${current_labels}
+      mount_point: $labels.alert_subject
+      folder: '{{ or ${mount_point} $labels.device | reReplaceAll "^/$" "the system disk" }}'
+      quoted_folder: '{{ or ${mount_point} "/" | printf "%q" }}'
       # A disk is known by its serial number.
       serials: label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
       # A disk that sleeps is counted, and not listed.
@@ -62,6 +65,12 @@ groups:
           or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
           "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
         )))
+    plain_terms:
+      # Of several mount points of the device, the first in the alphabet.
+      find_mount: >-
+        {{ with query (printf `host_filesystem_size_bytes{instance=%[1]q,device=%[2]q} or node_filesystem_size_bytes{instance=%[1]q,device=%[2]q}`
+        $labels.instance $labels.device) }}{{ $labels = (sortByLabel "mountpoint" . | first).Labels }}{{ end -}}
+      mount_point: $labels.mountpoint
     recorded: [machines, mounts, counted, system_space, free_part, inodes, lost, serials, assessed]
     rules:
       - alert: HostDiskFull
@@ -95,15 +104,15 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            ${current_labels}
+            ${find_mount}
             {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on
-            {{ reReplaceAll "^/?$" "the system disk" $labels.alert_subject }}, programs fail when it is full. Delete files
+            {{ reReplaceAll "^/?$" "the system disk" ${mount_point} }}, programs fail when it is full. Delete files
           over: >-
             {{ stripPort $labels.instance }}: full disk alert cleared
           action: >-
-            ${current_labels}
+            ${find_mount}
             Find what is large: `sudo du -xh ${quoted_folder} | sort -h | tail -20`.
-            {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
+            {{- if match "^(/|/var|/var/log)?$" ${mount_point} }} Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.{{ end }}
           description: >-
             Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
@@ -136,17 +145,17 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            ${current_labels}
+            ${find_mount}
             {{ stripPort $labels.instance }}: ${folder} is
             {{ if lt $value 0.005 }}full, nothing can be saved there
             {{- else }}more than ${percent}% full, {{ printf "%.1f" $value }} GiB left{{ end }}. See what is large with du
           over: >-
-            ${current_labels}
+            ${find_mount}
             {{ stripPort $labels.instance }}: ${folder}, disk space alert cleared
           action: >-
-            ${current_labels}
+            ${find_mount}
             Find what is large: `sudo du -xh ${quoted_folder} | sort -h | tail -20`.
-            {{- if match "^/boot" $labels.alert_subject }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
+            {{- if match "^/boot" ${mount_point} }} Remove old kernels with `sudo apt autoremove`, and none by hand.{{ end }}
           description: Programs fail when they write to a full disk.
           runbook_url: /runbooks/HostDiskFilling
 
@@ -167,14 +176,14 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            ${current_labels}
+            ${find_mount}
             {{ stripPort $labels.instance }}: ${folder} has too many files
             ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
           over: >-
-            ${current_labels}
+            ${find_mount}
             {{ stripPort $labels.instance }}: ${folder}, too many files alert cleared
           action: >-
-            ${current_labels}
+            ${find_mount}
             Find folders with many small files: `sudo du -x --inodes ${quoted_folder} | sort -n | tail -20`.
           description: >-
             Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
@@ -184,6 +193,7 @@ groups:
         # At a boot, systemd waits 90 s for a disk. The value is 1 if it is mounted and broken.
         for: 2m
         expr: max by (job, instance, mountpoint) (${lost})
+        plain: max by (job, instance, mountpoint) (host_filesystem_mounted == 0 or host_filesystem_broken)
         condition: host_filesystem_mounted == 0 or host_filesystem_broken
         identity: [job, instance, mountpoint]
         healthy: host_filesystem_mounted or host_filesystem_size_bytes

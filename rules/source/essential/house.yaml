@@ -7,6 +7,7 @@
 #   those of two exporters for NUT.
 groups:
   - name: gjallarhorn-house
+    roles: [house]
     terms:
       # One exporter for NUT leaves out the flags that are not set.
       ups_status: house_ups_status or network_ups_tools_ups_status or nut_ups_status
@@ -36,6 +37,8 @@ groups:
         unless on (target) ${websites}
       # A file system is known by its mount point, because its device may have another name after a reboot.
       mounts: label_replace(house_filesystem_info, "alert_subject", "$1", "mountpoint", "(.*)")
+      find_mount: ${current_labels}
+      mount_point: $labels.alert_subject
       all_answer: unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
       # Every exporter that could read it answers, and none has a UPS of this name.
       ups_gone: |-
@@ -47,6 +50,10 @@ groups:
         on () gjallarhorn_build_info
         unless on () (house_probe_success{layer!="web"} or up{layer=~"gateway|internet|dns"})
         ${all_answer}
+    plain_terms:
+      find_mount: >-
+        {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
+      mount_point: $labels.mountpoint
     recorded: [websites, certificate_days]
     rules:
       - alert: DiskErrors
@@ -67,13 +74,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            ${current_labels}
-            {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk
+            ${find_mount}
+            {{ stripPort $labels.instance }}: {{ or ${mount_point} (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk
           over: >-
-            ${current_labels}
-            {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
+            ${find_mount}
+            {{ stripPort $labels.instance }}: {{ or ${mount_point} (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
           action: >-
-            ${current_labels}
+            ${find_mount}
             Copy what you need from it ({{ $labels.device }}) first. Then look at
             `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           description: >-

@@ -5,6 +5,7 @@
 # - An upgrade or a reboot takes an API server away for up to three minutes on a Raspberry Pi.
 groups:
   - name: gjallarhorn-microk8s
+    roles: [quorum]
     terms:
       # Leaves out a node that is a cluster of its own.
       joined: unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}
@@ -41,6 +42,8 @@ groups:
       # In a text: the nodes with an older version than another one.
       behind: >-
         query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"
+    plain_terms:
+      joined: unless on (job, instance) ALERTS{alertname="SeparateCluster"}
     # The cluster has another name now, or no exporter expects one any more.
     removed: |-
       on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)

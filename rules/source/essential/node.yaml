@@ -1,6 +1,7 @@
 # Hosts whose settings have changed. `node_conformity_ok` is 1 where a check passes and absent where it does not apply.
 groups:
   - name: gjallarhorn-node
+    roles: [node]
     terms:
       # All sources of the role can be read, so the check is ignored in the configuration or no longer applies.
       check_ignored: |-

@@ -8,6 +8,7 @@
 #   keeps only the cause.
 groups:
   - name: gjallarhorn-pi
+    roles: [pi]
     terms:
       temperature: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
       throttled: rpi_throttle_active{condition=~"throttled|frequency_capped"}

@@ -13,10 +13,12 @@
 # - A spare holds no log by design: it is never behind and never frozen.
 groups:
   - name: gjallarhorn-quorum
+    roles: [quorum]
     terms:
       # In a text: whether the datastore is etcd.
       etcd: query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
       separate: gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
+      several: gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""}
       # Leaves out a node that is a cluster of its own beside a larger one.
       without_unjoined: |-
         unless on (job, instance) (
@@ -80,6 +82,9 @@ groups:
           ${growth_of_logs}
           ${without_unjoined}
         )
+    plain_terms:
+      separate: ALERTS{alertname="SeparateCluster"}
+      several: ALERTS{alertname="SeparateCluster",instance=""}
     # The cluster has another name now, or no exporter expects one any more.
     removed: |-
       on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
@@ -303,7 +308,7 @@ groups:
             {{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
             {{ $labels.cluster }}: status says HA, but
             {{- with $down }}{{ with (first .).Labels.node }} {{ . }} has been down
-            {{- range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .) }} since {{ (.Value | toTime).Format "15:04" }} UTC{{ end }}
+            {{- range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .) }} since {{ humanizeTimestamp .Value | reReplaceAll `^.* (\d+:\d+):.*` "$1" }} UTC{{ end }}
             {{- end }}{{ else }} one more failure stops the cluster{{ end }}
           over: >-
             {{ $labels.cluster }}: wrong HA status alert cleared
@@ -438,7 +443,7 @@ groups:
               )
             ) > ${entries}
             # The logs of different clusters cannot be compared.
-            unless on (cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},
+            unless on (cluster) ${several},
             "node", "$1", "instance", "([^:]+).*"
           )
           ${without_spares}

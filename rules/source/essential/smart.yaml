@@ -1,9 +1,11 @@
 # What disks say about their own health (SMART and NVMe), from the timer gjallarhorn-smart. Without it, none of these can fire.
 #
 # One failing disk is one message. An alert that begins while another one tells of the same disk has the label `told_by`, and keeps it.
-# By this label, inhibitions.yaml lets the earlier alert list the later one, whichever that is.
+# By this label, inhibitions.yaml lets the earlier alert list the later one, whichever that is. The plain rules lack it: it would
+# change while they fire, and that ends a plain alert.
 groups:
   - name: gjallarhorn-smart
+    roles: [smart]
     terms:
       # The place of a disk in a pool. ZFS may know a USB disk only by the serial number of its enclosure.
       places: |-
@@ -69,6 +71,10 @@ groups:
             ${told_by_nobody}
           )
           ${after_the_pool}
+        plain: |-
+          (smart_disk_failing == 1)
+          ${with_place}
+          ${after_the_pool}
         condition: smart_disk_failing == 1
         while: smart_disk_failing == 1
         identity: [job, instance, serial]
@@ -132,6 +138,10 @@ groups:
             ${told_by_nobody}
           )
           ${after_the_pool}
+        plain: |-
+          (${bad_sectors})
+          ${with_place}
+          ${after_the_pool}
         condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
         while: ${bad_sectors}
         identity: [job, instance, serial]
@@ -186,6 +196,10 @@ groups:
             ${told_by_zfs}
             ${told_by_nobody}
           )
+          ${after_the_pool}
+        plain: |-
+          (${cable_errors} >= ${errors})
+          ${with_place}
           ${after_the_pool}
         condition: smart_disk_errors_new{kind="cable"} >= ${errors}
         while: ${cable_errors} > 0
@@ -272,6 +286,13 @@ groups:
             ${told_by_zfs}
             ${told_by_nobody}
           )
+        plain: |-
+          (
+            ${age} and on (job, instance, serial) smart_disk_state{state="failed"}
+            or ${age} > ${idle_days} * 86400 and on (job, instance, serial) smart_disk_state{state="idle"}
+            or ${age} > ${asleep_days} * 86400 and on (job, instance, serial) smart_disk_state{state="asleep"}
+          )
+          ${with_place}
         condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > ${idle_days} * 86400
         identity: [job, instance, serial]
         healthy: |-

@@ -12,6 +12,7 @@
 groups:
   - name: gjallarhorn-watching
     terms:
+      is_critical: gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
       exporters: up{job=~".*gjallarhorn-exporter.*"}
       # The chart's pods for the quorum and for backups, on a host whose own exporter is down too. One host is one alert.
       second_exporters: (up{job=~".*gjallarhorn-exporter-(quorum|backup)"} and on (instance) up{job=~".*gjallarhorn-exporter"} == 0)
@@ -38,6 +39,9 @@ groups:
         and on (job, instance, role, source, item) gjallarhorn_source_up
       id: >-
         {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
+    plain_terms:
+      # A setting may give the critical rule another severity.
+      is_critical: (ALERTS{alertname="ExporterDown",severity="critical",default_severity=""} or ALERTS{alertname="ExporterDown",default_severity="critical"})
     rules:
       - alert: ExporterDown
         # Critical where the host had ZFS within the last day, or was the last one that reported its cluster. It keeps its severity after
@@ -85,7 +89,7 @@ groups:
           ${exporters} == 0
           unless ${second_exporters}
           unless on (job, instance)
-          gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
+          ${is_critical}
           unless on (instance)
           label_replace(
             max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
@@ -108,6 +112,7 @@ groups:
       - alert: RoleMissing
         # After a boot the module may load late. ZfsPoolMissing and SourceStale, which this explains, wait a minute longer. The value
         # is 0 if only Prometheus remembers the pools: another machine has the address, or the exporter has lost its state.
+        roles: [zfs]
         for: 4m
         expr: |-
           gjallarhorn_role_expected{role="zfs"} == 1
@@ -144,6 +149,7 @@ groups:
       - alert: RoleMissing
         # MicroK8s does not disappear by itself, and the other nodes still watch its cluster. The value is 0 if only Prometheus remembers
         # the role. That lasts for a day.
+        roles: [smart, pi, node, host, quorum, backup, house]
         for: 4m
         expr: |-
           gjallarhorn_role_expected{role!="zfs"} == 1
@@ -206,6 +212,7 @@ groups:
         # A kernel call that does not return. Pools that stall do this too; ZfsPoolStalled then inhibits this.
         numbers: {seconds: 60}
         settings: {threshold: seconds, limits: {seconds: 10 to 3600 seconds without an answer}}
+        roles: [zfs]
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > ${seconds}
         while: gjallarhorn_source_blocked_seconds{role="zfs"} > 0
@@ -230,6 +237,7 @@ groups:
 
       - alert: SourceBlocked
         numbers: {seconds: 60}
+        roles: [smart, pi, node, host, quorum, backup, house]
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > ${seconds}
         while: gjallarhorn_source_blocked_seconds{role!="zfs"} > 0
@@ -260,6 +268,7 @@ groups:
         settings:
           threshold: seconds
           limits: {seconds: 60 to 86400 seconds after the missed reads, missed_reads: 1 to 100 missed reads}
+        roles: [zfs, smart, pi, node, host, quorum, house]
         for: 5m
         expr: |-
           max by (job, instance, role, source) (

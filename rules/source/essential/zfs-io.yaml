@@ -1,6 +1,7 @@
 # The latency of the disks of ZFS pools. zfs.yaml says how these rules are made.
 groups:
   - name: gjallarhorn-zfs-io
+    roles: [zfs]
     terms:
       # There is no sample for a disk that is idle or has no neighbour of its kind, nor during a resilver.
       slowdown: |-

@@ -10,6 +10,7 @@
 #   a pool that is no longer SUSPENDED may still be DEGRADED.
 groups:
   - name: gjallarhorn-zfs
+    roles: [zfs]
     terms:
       # The pool was exported or destroyed.
       pool_removed: on (job, instance, pool) zfs_pool_removed_timestamp_seconds
@@ -130,6 +131,8 @@ groups:
         {{- range ${holders} }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
       guids: label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")
+    plain_terms:
+      most_have_errors: query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p)
     recorded: [percent_full, last_scrub]
     rules:
       - alert: ZfsPoolSuspended

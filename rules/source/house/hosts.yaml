@@ -2,6 +2,7 @@
 # of the host.
 groups:
   - name: gjallarhorn-house-hosts
+    roles: [host]
     terms:
       # Some sensors report a limit of 0 or 65,261 °C.
       limit: |-

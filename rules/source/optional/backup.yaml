@@ -2,6 +2,7 @@
 # to enable them. The comment above each rule says who needs it.
 groups:
   - name: gjallarhorn-backup-optional
+    roles: [backup]
     terms:
       free_before: last_over_time(backup_free_bytes[1h] offset 7d)
       # A renamed exporter has no past. An open alert then uses that of the exporter that is no longer scraped.

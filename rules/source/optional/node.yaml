@@ -2,6 +2,7 @@
 # says who needs it.
 groups:
   - name: gjallarhorn-node-optional
+    roles: [node]
     terms:
       # All sources of the role can be read, so the check is ignored in the configuration or no longer applies.
       check_ignored: |-

@@ -2,6 +2,7 @@
 # says who needs it.
 groups:
   - name: gjallarhorn-pi-optional
+    roles: [pi]
     terms:
       temperature: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
     # The host is no Raspberry Pi any more, or the role is off.

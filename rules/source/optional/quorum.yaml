@@ -2,6 +2,7 @@
 # to enable them. The comment above each rule says who needs it.
 groups:
   - name: gjallarhorn-quorum-optional
+    roles: [quorum]
     terms:
       # In a text: whether the datastore is etcd.
       etcd: query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
@@ -13,6 +14,10 @@ groups:
       one_cluster: |-
         unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
         unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}
+    plain_terms:
+      one_cluster: |-
+        unless on (job, instance) ALERTS{alertname="SeparateCluster"}
+        unless on (cluster) ALERTS{alertname="SeparateCluster",instance=""}
     # The cluster has another name now, or no exporter expects one any more.
     removed: |-
       on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)

@@ -1,7 +1,7 @@
 #!/bin/bash
 # peer.sh PROGRAM ARG...: run a real peer as Debian built it, unpacked into the cache when it is not there yet.
 #
-# PROGRAM: prometheus, promtool, alertmanager, amtool, node_exporter. With GJALLARHORN_PEERS=newest those of Debian
+# PROGRAM: prometheus, promtool, alertmanager, amtool, node_exporter, victoria-metrics, vmalert. With GJALLARHORN_PEERS=newest those of Debian
 # unstable are run instead. The program replaces this process. Give absolute paths: the two daemons of Debian run in a
 # folder of their own.
 set -euo pipefail
@@ -21,5 +21,6 @@ case $program in
   alertmanager) root=$(unpacked prometheus-alertmanager); serve "$root" prometheus-alertmanager "$@" ;;
   amtool) root=$(unpacked prometheus-alertmanager); exec "$root/usr/bin/amtool" "$@" ;;
   node_exporter) root=$(unpacked prometheus-node-exporter); exec "$root/usr/bin/prometheus-node-exporter" "$@" ;;
+  victoria-metrics | vmalert) root=$(unpacked victoria-metrics); exec "$root/usr/bin/$program" "$@" ;;
   *) echo "peer.sh: no recipe for $program" >&2; exit 64 ;;
 esac

@@ -155,7 +155,7 @@ fn has_tank_and_pi(rules: &[&Path]) -> Result<()> {
         pool("odin", "media", "75x39"),
     ]
     .concat();
-    let query = "group by (instance, pool) (ALERTS{alertname=~\"ZfsPoolCapacity|PiThrottled\"})";
+    let query = "group by (instance, pool) (ALERTS{alertname=~\"ZfsPoolCapacity|PiThrottled\",alertstate=\"firing\"})";
     let others = ["{instance=\"pi-2\"}", "{instance=\"odin\",pool=\"media\"}"];
     let all = [others[0], others[1], "{instance=\"odin\",pool=\"tank\"}"];
     let input = [pools, vec![throttled("pi-2"), throttled("pi-3")]].concat();

@@ -4,10 +4,11 @@
 #![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
 
 mod cases;
+mod forms;
 mod names;
 mod renames;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
@@ -53,8 +54,12 @@ fn cases() -> Result<Vec<Case>> {
 }
 
 fn groups_in(sources: &Path) -> Result<Vec<Value>> {
+    groups_below(&sources.join("rules"))
+}
+
+fn groups_below(folder: &Path) -> Result<Vec<Value>> {
     let mut groups = Vec::new();
-    for set in SETS.iter().map(|set| sources.join("rules").join(set)) {
+    for set in SETS.iter().map(|set| folder.join(set)) {
         for file in tree::files(&set, ".yaml")? {
             let file: Value = yaml_serde::from_str(&tree::read(&set.join(file))?)?;
             groups.extend(file["groups"].as_array().cloned().context("groups")?);
@@ -91,7 +96,8 @@ impl Rules {
             .context("no such severity")?;
         let wait = alert["for"]
             .as_str()
-            .or_else(|| Some(alert["expr"].as_str()?.rsplit_once(">= ")?.1));
+            .or_else(|| Some(alert["expr"].as_str()?.rsplit_once(">=")?.1));
+        let wait = wait.unwrap_or("0").trim();
         let names_it = |rule: &&Value| {
             let mut words = rule["expr"].as_str().unwrap_or_default().split(['"', '|']);
             rule["labels"]["alert_state"] == "removed" && words.any(|word| word == case.alert)
@@ -107,7 +113,7 @@ impl Rules {
             .iter_mut()
             .for_each(|rule| rule["expr"] = "vector(1)".into());
         Ok(Self {
-            wait: wait.unwrap_or("0").trim_end_matches('s').parse()?,
+            wait: wait.parse().or_else(|_| promtool::seconds(wait))?,
             tells_removal: rules.iter().any(names_it),
             groups: vec![
                 json!({"name": group["name"], "rules": rules}),
@@ -163,12 +169,17 @@ impl Course {
         self.phases.iter().map(|phase| phase.seconds).sum()
     }
 
-    fn messages(&self, case: &Case, rules: &Rules) -> Result<Vec<Message>> {
+    /// The seconds of its evaluations.
+    fn times(&self, case: &Case) -> impl Iterator<Item = u64> + Clone {
+        (case.after..self.now()).step_by(self.intervals.evaluation as usize)
+    }
+
+    /// What fires at each of them.
+    fn alerts(&self, case: &Case, rules: &Rules) -> Result<BTreeMap<u64, Firing>> {
         let folder = temporary()?;
         let file = folder.path().join("rules.json");
         std::fs::write(&file, json!({"groups": rules.groups}).to_string())?;
         let Intervals { scrape, evaluation } = self.intervals;
-        let times = (case.after..self.now()).step_by(evaluation as usize);
         let ask = |time| {
             [&case.alert, "Watchdog"]
                 .map(|name| json!({"alertname": name, "eval_time": format!("{time}s")}))
@@ -180,10 +191,14 @@ impl Course {
             "tests": [{
                 "interval": format!("{scrape}s"),
                 "input_series": case.input(&self.phases, self.change, scrape)?,
-                "alert_rule_test": times.clone().flat_map(ask).collect::<Vec<_>>(),
+                "alert_rule_test": self.times(case).flat_map(ask).collect::<Vec<_>>(),
             }],
         });
-        let alerts = promtool::alerts(&promtool::differences(&test.to_string())?)?;
+        promtool::alerts(&promtool::differences(&test.to_string())?)
+    }
+
+    fn messages(&self, case: &Case, rules: &Rules) -> Result<Vec<Message>> {
+        let alerts = self.alerts(case, rules)?;
         let mut phone = Phone::new(START_HOUR)?;
         // An alert that a target is down has a variant without `instance`, which rightly fires when
         // no target is left.
@@ -194,7 +209,7 @@ impl Course {
             .values()
             .flat_map(Firing::keys)
             .any(|one| is_selected(one) && one.contains_key("instance"));
-        for time in times {
+        for time in self.times(case) {
             let mut firing = alerts.get(&time).cloned().unwrap_or_default();
             firing.retain(|one, _| {
                 one["alertname"] == "Watchdog"

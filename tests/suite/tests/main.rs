@@ -36,6 +36,7 @@ mod monitoring_host;
 mod networks;
 mod ordinary_life;
 mod pi;
+mod plain_rules;
 mod quorum;
 mod reactions;
 mod releases;

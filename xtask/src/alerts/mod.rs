@@ -1,12 +1,10 @@
 //! Generates `docs/alerts.md`, which has one line for each alert.
 //!
-//! - [`rules`], [`rule_tests`]: read the rule files and their promtool tests, which have an example
-//!   of each alert.
+//! - [`rule_tests`]: reads the promtool tests, which have an example of each alert.
 //! - [`page`]: the text of the page.
 
 pub mod page;
 pub mod rule_tests;
-pub mod rules;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -14,8 +12,8 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_engine::{Limits, Preview, Timestamp};
 
-use crate::Generated;
 use crate::webhook::{Alert, body};
+use crate::{Generated, tree};
 use rule_tests::Expected;
 
 /// When every example starts to fire, and the time of the notification, ten minutes later.
@@ -28,15 +26,12 @@ const NOW: Timestamp = Timestamp::from_secs(1_767_579_600);
 /// When a file cannot be read, or an alert that a test expects has no rule or no runbook.
 pub fn generate(root: &Path) -> Result<Generated> {
     let folder = root.join("rules");
-    let sets = rules::SETS
-        .iter()
-        .map(|set| rules::load_set(&folder.join(set)))
-        .collect::<Result<Vec<_>>>()?;
+    let table: Vec<page::Rule> = yaml_serde::from_str(&tree::read(&folder.join("table.yaml"))?)?;
     let lines: BTreeMap<_, _> = previews(&folder)?
         .into_iter()
         .map(|(name, preview)| (name, preview.line))
         .collect();
-    let text = page::page(&sets, &page::problems(&folder)?, &lines);
+    let text = page::page(&table, &page::problems(&folder)?, &lines);
     for name in lines.keys() {
         ensure!(
             text.contains(&format!("/{name}.md")),

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use gjallarhorn_rules::SETS;
+use serde::Deserialize;
 
-use super::rules::{Alert, SETS};
 use crate::tree;
 
 const INTRODUCTION: &str = "\
@@ -16,6 +17,13 @@ const INTRODUCTION: &str = "\
 Every alert with its message, as a locked phone shows it. The first column leads to what to do. The messages come from the tests of the
 [alert rules](rules.md).
 ";
+
+/// A row of `rules/table.yaml`.
+#[derive(Clone, Debug, Deserialize)]
+pub struct Rule {
+    name: String,
+    set: String,
+}
 
 /// The first sentence of each runbook, by the name of its alert.
 ///
@@ -43,21 +51,22 @@ fn first_sentence(page: &str) -> Option<String> {
     Some(sentence.trim_end_matches('.').to_owned())
 }
 
-/// The page, from the alerts of each folder, the sentences of their runbooks and the lines on the
+/// The page, from the table of the rules, the sentences of their runbooks and the lines on the
 /// phone.
 #[must_use]
 pub fn page(
-    sets: &[Vec<Alert>],
+    table: &[Rule],
     problems: &BTreeMap<String, String>,
     lines: &BTreeMap<String, String>,
 ) -> String {
     let mut page = INTRODUCTION.to_owned();
-    for (set, alerts) in SETS.iter().zip(sets) {
+    for set in SETS {
         page.push_str(&format!(
             "\n## {} rules\n\n| what is wrong | the phone |\n|---|---|\n",
             capital(set)
         ));
-        let mut names: Vec<&str> = alerts.iter().map(|alert| alert.name.as_str()).collect();
+        let rules = table.iter().filter(|rule| rule.set == *set);
+        let mut names: Vec<&str> = rules.map(|rule| rule.name.as_str()).collect();
         names.dedup();
         for name in names {
             if let (Some(problem), Some(line)) = (problems.get(name), lines.get(name)) {
@@ -95,13 +104,13 @@ mod tests {
 
     #[test]
     fn an_alert_with_two_rules_has_one_row() {
-        let alert = Alert {
+        let alert = Rule {
             name: "A".into(),
-            ..Alert::default()
+            set: "essential".into(),
         };
         let text = |text: &str| BTreeMap::from([("A".to_owned(), text.to_owned())]);
         let page = page(
-            &[vec![alert.clone(), alert]],
+            &[alert.clone(), alert],
             &text("It is full"),
             &text("🔴 odin: full. Look"),
         );

@@ -8,6 +8,7 @@ use gjallarhorn_client::Settings;
 use gjallarhorn_engine::Labels;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::custom::{SETTING, recorded_settings};
+use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_rules::settings::names_host;
 use serde::Deserialize;
 
@@ -114,7 +115,16 @@ impl Loaded {
     /// Whether it evaluates this alert.
     pub(super) fn has(&self, alert: &str) -> bool {
         let mut rules = self.groups.iter().flat_map(|group| &group.rules);
+        if self.are_plain() {
+            return rules.any(|rule| rule.name == alert);
+        }
         rules.any(|rule| rule.name != SETTING && is(&rule.labels, "alertname", alert))
+    }
+
+    /// Whether it has the plain rules, which do not record their settings.
+    pub(super) fn are_plain(&self) -> bool {
+        let mut names = self.groups.iter().map(|group| &group.name);
+        names.any(|name| name.starts_with(GROUP_PREFIX))
     }
 
     /// Whether a setting has switched an alert off for a host.
@@ -152,7 +162,7 @@ impl Loaded {
                 [one, other, ..] => return Ok(Some(Difference::Twice(path(one), path(other)))),
             }
         }
-        // A file of an earlier setting. Plain files have no set in their names.
+        // A file of an earlier setting. The files of the package have no set in their names.
         let is_added = |group: &&Group| {
             let name = group.file.file_name().unwrap_or_default().to_string_lossy();
             let is_ours = group.name.starts_with("gjallarhorn-")

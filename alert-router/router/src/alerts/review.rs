@@ -39,9 +39,18 @@ async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Ve
         return unknown_names(api, recorded_names(loaded)).await;
     }
     let has_settings = source.settings != Settings::default();
+    if loaded.are_plain() && !loaded.uses(Path::new(FOLDER)) {
+        let mut remarks = doubts(source, Some(api)).await?;
+        if has_settings {
+            remarks.push(Verdict::NotChecked.because(
+                "Prometheus has the plain rules. After a change of the settings, write them again with `gjallarhorn-router rules --plain`",
+            ));
+        }
+        return Ok(remarks);
+    }
     let verdict = match loaded.difference(&source.rule_files()?)? {
         None => has_settings.then(|| Verdict::InForce.because("Prometheus has the rules of these settings")),
-        // Plain rules that are missing are no matter of the settings.
+        // Shipped rules that are missing are no matter of the settings.
         Some(Difference::Other(None)) if !has_settings && loaded.settings().next().is_none() => None,
         Some(Difference::Other(_)) => {
             Some(Verdict::NotInForce.because(format!("Prometheus has other settings. {APPLY}")))

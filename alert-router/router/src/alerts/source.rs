@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use gjallarhorn_rules::custom;
 use gjallarhorn_rules::settings::Settings;
+use gjallarhorn_rules::{SETS, joined, plain};
 use gjallarhorn_service::config::{self, ConfigError};
 
 use super::catalogue::catalogue;
@@ -108,18 +108,31 @@ impl Source {
         })
     }
 
-    /// The rule files. One that the settings do not change is the plain one with [`LABEL`].
+    /// The rule files, with [`LABEL`]. Each set is one group, in one of its files.
     ///
     /// # Errors
     /// The program was built with damaged files.
     pub fn rule_files(&self) -> Result<Vec<RuleFile>> {
         let mut files = Vec::new();
-        for (set, file, plain) in gjallarhorn_release::rule_files() {
-            let text = custom::rule_file(catalogue()?, &self.settings, set, file, plain)?;
-            files.extend(text.map(|text| RuleFile {
-                name: file_name(set, file),
-                text: labelled(&text),
-            }));
+        for set in SETS {
+            let of_set = gjallarhorn_release::rule_files().filter(|(its_set, ..)| its_set == set);
+            let shipped: Vec<_> = of_set.map(|(_, file, text)| (file, text)).collect();
+            for (file, text) in joined::rule_files(catalogue()?, &self.settings, set, &shipped)? {
+                files.push(RuleFile {
+                    name: file_name(set, file),
+                    text: labelled(&text),
+                });
+            }
+        }
+        Ok(files)
+    }
+
+    /// The name of each file of plain rules, with its text unless all its alerts are off.
+    pub(crate) fn plain_rule_files(&self) -> Result<Vec<(String, Option<String>)>> {
+        let mut files = Vec::new();
+        for (set, file, source) in gjallarhorn_release::rule_sources() {
+            let text = plain::rule_file(catalogue()?, &self.settings, source)?;
+            files.push((file_name(set, file), text.as_deref().map(labelled)));
         }
         Ok(files)
     }

@@ -15,42 +15,69 @@ fn lines(text: &str) -> String {
         .join("; ")
 }
 
-fn unlabelled(mut files: Vec<RuleFile>) -> Vec<RuleFile> {
-    let label = "      rules: gjallarhorn\n";
-    for file in &mut files {
-        assert_eq!(
-            file.text.matches(label).count(),
-            file.text.matches("\n  - alert: ").count()
-        );
-        file.text = file.text.replace(label, "");
-    }
-    files
+/// The names of the alerting rules in these texts, sorted.
+fn alerts_in<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let lines = texts.flat_map(str::lines);
+    let mut names: Vec<_> = lines
+        .filter_map(|line| line.strip_prefix("  - alert: "))
+        .collect();
+    names.sort_unstable();
+    names
 }
 
 #[test]
-fn without_settings_the_files_are_the_plain_ones() {
+fn without_settings_the_files_have_the_essential_rules_in_one_group() {
     let example = Source::parse(include_str!("../../../../deploy/debian/alerts.yaml")).unwrap();
-    let plain = gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential");
-    let plain: Vec<_> = plain
-        .map(|(_, name, text)| RuleFile {
-            name: format!("{name}.yaml"),
-            text: text.into(),
-        })
-        .collect();
-    assert!(plain.len() > 10);
-    assert!(unlabelled(rule_files("/no/such/alerts.yaml".as_ref()).unwrap()) == plain);
-    assert!(unlabelled(example.rule_files().unwrap()) == plain);
-    let more = unlabelled(
-        Source::parse("house: hosts\nalerts: {PiThrottled: on}")
-            .unwrap()
-            .rule_files()
-            .unwrap(),
+    let files = example.rule_files().unwrap();
+    assert!(files == rule_files("/no/such/alerts.yaml".as_ref()).unwrap());
+    let shipped = || gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential");
+    assert_eq!(
+        Vec::from_iter(files.iter().map(|file| file.name.clone())),
+        Vec::from_iter(shipped().map(|(_, name, _)| format!("{name}.yaml")))
     );
-    let hosts = RuleFile {
-        name: "house-hosts.yaml".into(),
-        text: include_str!("../../../../rules/house/hosts.yaml").into(),
+    let text: String = files.iter().map(|file| file.text.as_str()).collect();
+    let alerts = alerts_in([text.as_str()].into_iter());
+    assert_eq!(alerts, alerts_in(shipped().map(|(.., text)| text)));
+    assert_eq!(
+        text.matches("      rules: gjallarhorn\n").count(),
+        alerts.len()
+    );
+    assert_eq!(text.matches("\n- name: ").count(), 1);
+    assert!(
+        text.contains("  # PiTooHot, from rules/source/essential/pi.yaml\n  - alert: PiTooHot\n")
+    );
+
+    let more = Source::parse("house: hosts\nalerts: {PiThrottled: on}").unwrap();
+    let mut more = more.rule_files().unwrap();
+    assert_eq!(more.pop().unwrap().name, "house-hosts.yaml");
+    assert!(more == files);
+}
+
+#[test]
+fn the_plain_rules_have_each_setting_where_it_decides() {
+    let plain = |settings: &str, name: &str| {
+        let files = Source::parse(settings).unwrap().plain_rule_files().unwrap();
+        let (_, text) = files.into_iter().find(|(file, _)| file == name).unwrap();
+        text
     };
-    assert!(more == [plain, vec![hosts]].concat());
+    let shipped = plain("alerts: {}", "pi.yaml").unwrap();
+    assert_eq!(
+        shipped.replace("      rules: gjallarhorn\n", ""),
+        include_str!("../../../../rules/plain/essential/pi.yaml")
+    );
+    assert_eq!(plain("alerts: {}", "optional-pi.yaml"), None);
+    let settings = "alerts: {PiHot: {threshold: 71, for: 90s, severity: critical}}";
+    let hot = plain(settings, "optional-pi.yaml").unwrap();
+    assert_eq!(alerts_in([hot.as_str()].into_iter()), ["PiHot"]);
+    for part in [
+        "> 71\n    for: 90s\n",
+        "severity: critical",
+        "default_severity: ",
+    ] {
+        assert!(hot.contains(part), "no `{part}` in {hot}");
+    }
+    let off = plain("alerts: {PiTooHot: off}", "pi.yaml").unwrap();
+    assert!(shipped.contains("PiTooHot") && !off.contains("PiTooHot"));
 }
 
 #[test]

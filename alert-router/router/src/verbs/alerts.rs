@@ -4,6 +4,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::Result;
+use gjallarhorn_release::Destination;
 use gjallarhorn_service::runtime;
 
 use super::cli::{AlertsOptions, AlertsVerb, Options};
@@ -80,4 +81,30 @@ async fn apply(
     let mut remarks = vec![reload::reload(api.as_ref(), folder, &files).await];
     remarks.extend(review::doubts(source, api.as_ref()).await?);
     Ok(remarks)
+}
+
+/// `rules --plain`.
+pub(super) fn write_plain(options: &Options, to: &Destination) -> ExitCode {
+    let found = Source::find(&alerts::beside(options.config.as_deref()));
+    let Ok(source) = found.map_err(|error| complain(error.as_ref())) else {
+        return WRONG.into();
+    };
+    report(plain(&source, to))
+}
+
+fn plain(source: &Source, to: &Destination) -> Result<String> {
+    let mut files = Vec::new();
+    for (name, text) in source.plain_rule_files()? {
+        match text {
+            Some(text) => files.push((name, text)),
+            // Alerts that were switched off must not stay in a file of an earlier run.
+            None if to.has(&name) => files.push((name, "groups: []\n".to_owned())),
+            None => {}
+        }
+    }
+    let folder = to.write_rule_files(files)?;
+    let changes = list::changes(source)?;
+    Ok(format!(
+        "{changes}Wrote the plain alert rules. Load {folder}/*.yaml in place of the default rules.\n"
+    ))
 }

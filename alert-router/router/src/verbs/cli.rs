@@ -190,6 +190,9 @@ pub enum Verb {
     /// the file is bad.
     Alerts(AlertsOptions),
     /// Write the alert rules for Prometheus to a directory
+    ///
+    /// With --plain, the rules have the alert settings of /etc/gjallarhorn/alerts.yaml.
+    #[command(mut_arg("plain", |flag| flag.hide(false)))]
     Rules(Destination),
     /// Write the dashboards for Grafana to a directory
     Dashboards(Destination),

@@ -78,6 +78,7 @@ pub fn run(mut cli: Cli) -> ExitCode {
         } => render::run(&fixture, target, &source),
         Verb::SendTest { targets } => send_test::run(&cli.options, &targets),
         Verb::Alerts(flags) => alerts::run(&cli.options, &flags),
+        Verb::Rules(to) if to.is_plain() => alerts::write_plain(&cli.options, &to),
         Verb::Rules(to) => report(to.write_rules()),
         Verb::Dashboards(to) => report(to.write_dashboards()),
         Verb::Completions { shell } => completions(shell),

@@ -44,6 +44,7 @@ spec:
 {{- include "gjallarhorn.groups" (dict "root" . "paths" $settings.paths "into" $groups) }}
 {{- range $path := $settings.paths }}
 ---
+# Generated from rules/source. Change thresholds in the chart's values: the annotation `condition` is only a text.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -55,7 +56,7 @@ spec:
     {{- if $settings.changed }}{{ include "gjallarhorn.rules" (dict "group" . "changed" $settings.changed) }}{{ end }}
     {{- $rules := list }}
     {{- range .rules }}{{ if not (has (.alert | default (.labels).alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
-    {{- range $rules }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands) }}{{ end }}
+    {{- range $rules }}{{ include "gjallarhorn.compact" . }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands) }}{{ end }}
     {{- if $rules }}
     - {{- set . "rules" $rules | toYaml | nindent 6 }}
     {{- end }}

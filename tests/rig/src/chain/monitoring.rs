@@ -329,10 +329,9 @@ fn rules(pace: Pace, folder: &Path) -> Result<Vec<PathBuf>> {
                 _ => path.is_file(),
             };
             if is_meant {
-                let text: String = std::fs::read_to_string(&path)?
-                    .lines()
-                    .map(|line| hastened(line, pace))
-                    .collect();
+                let text = std::fs::read_to_string(&path)?;
+                let rules = text.split_inclusive("\n\n");
+                let text: String = rules.map(|rule| hastened(rule, pace)).collect();
                 std::fs::write(path, text)?;
             }
         }
@@ -353,44 +352,44 @@ const WINDOWS: [(&str, &str); 5] = [
 
 /// The limit of ZfsScrubOverdue, and one that no test reaches. The recorded pools get older every
 /// day, and only the alert's hour of waiting keeps it out of a test.
-const SCRUB_AGE: (&str, &str) = ("last_scrub))/86400)>=35 ", "last_scrub))/86400)>=35000 ");
+const SCRUB_AGE: (&str, &str) = (")) / 86400) >= 35\n", ")) / 86400) >= 35000\n");
+/// What a generated check has between its two parts.
+const HEALTH: &str = "# The data that shows health.";
 
-/// A line of a rule file whose waiting is cut short.
-fn hastened(line: &str, pace: Pace) -> String {
-    let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-    for at in 2..words.len() {
-        let (series, operator) = (&words[at - 2], words[at - 1].as_str());
-        let rest = words[at].trim_start_matches(char::is_alphanumeric);
-        let is_recorded = series.contains("gjallarhorn:");
-        let is_of_alert =
-            is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
-        let ends_clause = match words.get(at + 1) {
-            Some(next) => {
-                rest.is_empty()
-                    && ["and", "unless"].iter().any(|word| next.starts_with(word))
-                    && series.starts_with("on(")
-            }
-            None => rest.chars().all(|letter| letter == ')'),
-        };
-        words[at] = match words[at][..words[at].len() - rest.len()].parse() {
-            // The seconds of an alert's `for` and `clears_after`.
-            Ok(seconds) if is_of_alert && [">=", "<"].contains(&operator) => {
-                format!("{}{rest}", pace.seconds(seconds))
-            }
-            // A count shows health if there is data from the beginning of its window.
-            _ if operator == "offset" && !is_recorded && ends_clause => {
-                format!("10s{rest}")
-            }
-            _ => continue,
-        };
+/// The text of a rule whose waiting is cut short.
+fn hastened(rule: &str, pace: Pace) -> String {
+    let mut text = String::new();
+    let mut is_health = false;
+    for line in rule.lines() {
+        is_health |= line.contains(HEALTH);
+        let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+        for at in 2..words.len() {
+            let series = &words[at - 2];
+            let operator = words[at - 1].as_str();
+            let rest = words[at].trim_start_matches(char::is_alphanumeric);
+            let is_recorded = series.contains("gjallarhorn:");
+            let is_of_alert =
+                is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
+            words[at] = match words[at][..words[at].len() - rest.len()].parse() {
+                // The seconds of an alert's `for` and `clears_after`.
+                Ok(seconds) if is_of_alert && [">=", "<"].contains(&operator) => {
+                    format!("{}{rest}", pace.seconds(seconds))
+                }
+                // A count shows health if there is data from the beginning of its window.
+                _ if is_health && operator == "offset" && !series.ends_with(']') => {
+                    format!("10s{rest}")
+                }
+                _ => continue,
+            };
+        }
+        text += &(words.join(" ") + "\n");
     }
-    let mut line = words.join(" ").replace(SCRUB_AGE.0, SCRUB_AGE.1);
-    if COUNTS.iter().any(|function| line.contains(function)) {
-        line = WINDOWS
-            .iter()
-            .fold(line, |line, (window, short)| line.replace(window, short));
+    if !rule.contains("- alert: ") && COUNTS.iter().any(|function| rule.contains(function)) {
+        for (window, short) in WINDOWS {
+            text = text.replace(window, short);
+        }
     }
-    line + "\n"
+    text.replace(SCRUB_AGE.0, SCRUB_AGE.1)
 }
 
 fn configuration(
@@ -448,12 +447,12 @@ mod tests {
         assert_eq!(short(Pace::Hasty("")), [0, 5, 5].map(wait));
         let others = [
             "increase(b[1d]) > 10",
-            "b offset 15m",
+            "a offset 2m\n# The data that shows health.\nb offset 15m",
             "max_over_time(b[1d]) >= 3",
         ];
         let expected = [
             "increase(b[1m]) > 10\n",
-            "b offset 10s\n",
+            "a offset 2m\n# The data that shows health.\nb offset 10s\n",
             "max_over_time(b[1d]) >= 3\n",
         ];
         assert_eq!(others.map(|line| hastened(line, Pace::InOrder)), expected);
@@ -463,6 +462,7 @@ mod tests {
     fn the_shipped_rules_have_the_limit_that_is_raised() -> Result<()> {
         let rules = std::fs::read_to_string(checkout().join("rules/essential/zfs.yaml"))?;
         assert_eq!(rules.matches(SCRUB_AGE.0).count(), 1);
+        assert!(rules.contains(HEALTH));
         Ok(())
     }
 }

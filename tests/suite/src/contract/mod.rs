@@ -16,5 +16,6 @@ pub mod joins;
 pub mod known_metrics;
 pub mod line;
 pub mod query;
+pub mod rules;
 
-pub use gjallarhorn_xtask::alerts::{page as phone, rule_tests, rules};
+pub use gjallarhorn_xtask::alerts::{page as phone, rule_tests};

@@ -147,16 +147,14 @@ const CONTROL: &str = "up{job=\"control\",instance=\"control\"}";
 /// The first of these minutes.
 const BROKEN: u32 = (DAYS - 1) * 24 * 60;
 
-/// The promtool test of the rules in these folders of `checkout`/rules.
+/// The promtool test of the essential and the house rules, which `files` must have.
 ///
 /// # Errors
 /// When a file cannot be read.
-pub fn test(checkout: &Path, sets: &[&str]) -> Result<String> {
-    let (mut files, mut alerts) = (Vec::new(), Vec::new());
-    for set in sets {
-        let folder = checkout.join("rules").join(set);
-        files.push(folder.join("*.yaml"));
-        alerts.extend(rules::load_set(&folder)?);
+pub fn test(checkout: &Path, files: &[PathBuf]) -> Result<String> {
+    let mut alerts = Vec::new();
+    for set in ["essential", "house"] {
+        alerts.extend(rules::load_set(&checkout.join("rules").join(set))?);
     }
     let used = families(&alerts);
     let mut series = BTreeMap::new();
@@ -182,7 +180,7 @@ pub fn test(checkout: &Path, sets: &[&str]) -> Result<String> {
         )))
     };
     series.insert(CONTROL.to_owned(), notation(minutes().map(responds)));
-    Ok(promtool_test(&files, &series))
+    Ok(promtool_test(files, &series))
 }
 
 fn minutes() -> impl Iterator<Item = u32> {

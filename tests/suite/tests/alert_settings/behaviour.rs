@@ -1,15 +1,12 @@
 //! When the changed rules fire and clear, by promtool.
 
+use gjallarhorn_rig::place::program;
+
 use super::*;
 
-fn with(
-    settings: &str,
-    groups: &[&str],
-    input: &[(String, &str)],
-    wanted: &[(&str, &str, &[&str])],
-) -> Result<()> {
-    let (folder, mut rules) = (temporary()?, of_router(settings)?);
-    rules.retain(|name, _| groups.contains(&name.as_str()));
+fn with(settings: &str, input: &[(String, &str)], wanted: &[(&str, &str, &[&str])]) -> Result<()> {
+    let folder = temporary()?;
+    let rules = of_router(settings)?;
     let file = folder.path().join("rules.yaml");
     write(&rules, &file)?;
     expect(&[&file], input, wanted)
@@ -27,7 +24,7 @@ fn the_value_at_which_an_alert_clears_moves_with_its_threshold() -> Result<()> {
         ("49m", query, &["{}"]),
         ("50m", query, &[]),
     ];
-    with(TANK_AND_PI, &["gjallarhorn-zfs"], &input, &wanted)
+    with(TANK_AND_PI, &input, &wanted)
 }
 
 #[test]
@@ -52,7 +49,6 @@ fn a_host_is_found_with_its_domain_and_port_and_no_other_one() -> Result<()> {
     );
     with(
         "alerts: {PiThrottled: {hosts: {pi-3: off, 10.0.0.1: off}}}",
-        &["gjallarhorn-pi"],
         &hosts.map(throttled),
         &[wanted],
     )
@@ -100,12 +96,7 @@ fn the_settings_of_a_host_and_of_a_pool_add_up() -> Result<()> {
         ("14m", query, &all[..2]),
         ("15m", query, &all),
     ];
-    with(
-        settings,
-        &["gjallarhorn-zfs"],
-        &Vec::from_iter(input),
-        &wanted,
-    )
+    with(settings, &Vec::from_iter(input), &wanted)
 }
 
 #[test]
@@ -129,8 +120,20 @@ fn the_critical_rule_still_takes_over_from_its_warning_if_both_have_one_severity
     ];
     with(
         "alerts: {BackupLost: {backups: {nas: {severity: warning}}}}",
-        &["gjallarhorn-backup"],
         &input,
         &wanted,
     )
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn the_plain_rules_do_what_the_settings_say() -> Result<()> {
+    let folder = temporary()?;
+    fs::write(folder.path().join("alerts.yaml"), TANK_AND_PI)?;
+    fs::write(folder.path().join("router.yaml"), "")?;
+    Program::new("router", program("gjallarhorn-router")?)
+        .args(["rules", "--plain", "--config", "router.yaml", "plain"])
+        .within(folder.path())
+        .run(TIMEOUT)?;
+    has_tank_and_pi(&[&folder.path().join("plain/*.yaml")])
 }

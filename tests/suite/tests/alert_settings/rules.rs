@@ -92,18 +92,10 @@ fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
         for (name, _, severity) in rules().filter(|(_, alert, _)| alert.numbers.len() > position) {
             // The part before `while` and `healthy`.
             let fault = |groups| {
-                let (text, open) = (
-                    expression(groups, name, severity, false),
-                    "gjallarhorn:held",
-                );
-                let before = text
-                    .split_once(&format!(") ({open}"))
-                    .and_then(|(text, _)| text.rsplit_once("\nor on("));
-                before
-                    .map_or(text.as_str(), |(fault, _)| fault)
-                    .split("\"alert_id\"")
-                    .next()
-                    .map(str::to_owned)
+                let text = expression(groups, name, severity, false);
+                let ends = ["# What keeps it firing", "\"alert_id\""];
+                let end = ends.iter().filter_map(|end| text.find(end)).min();
+                end.map(|end| text[..end].to_owned())
             };
             ensure!(
                 fault(&low) != fault(&high),
@@ -137,11 +129,36 @@ fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
     Ok(())
 }
 
+/// A rule without the comments and spaces that the chart leaves out. `gaps::forms` shows that the
+/// chart's rules have the same texts.
+fn compact(rule: &Value) -> Value {
+    let mut rule = rule.clone();
+    let expr = rule["expr"].as_str().unwrap_or_default();
+    let code = expr.lines().filter(|line| !line.trim().starts_with('#'));
+    let code: String = code.collect::<Vec<_>>().join(" ");
+    let code = code.replace(r"\\", "BACKSLASH").replace("\\\"", "QUOTE");
+    let mut parts: Vec<String> = code.split('"').map(str::to_owned).collect();
+    for outside_of_strings in parts.iter_mut().step_by(2) {
+        outside_of_strings.retain(|letter| letter != ' ');
+    }
+    rule["expr"] = parts.join("\"").into();
+    let texts = rule.get_mut("annotations").and_then(Value::as_object_mut);
+    for (_, text) in texts.into_iter().flatten() {
+        let words: String = text
+            .as_str()
+            .unwrap_or_default()
+            .split_whitespace()
+            .collect();
+        *text = words.replace("{{-", "{{").replace("-}}", "}}").into();
+    }
+    rule
+}
+
 /// The rules of each alert, and the series that the rule for the state ends because their alert is
 /// off. The chart has other groups.
 fn by_alert(groups: &Groups) -> Groups {
     let mut alerts = Groups::new();
-    for rule in groups.values().flatten() {
+    for rule in groups.values().flatten().map(compact) {
         let expr = rule["expr"].as_str().unwrap_or_default();
         if let Some(name) = rule["alert"]
             .as_str()
@@ -154,11 +171,12 @@ fn by_alert(groups: &Groups) -> Groups {
         } else if rule["labels"]["alert_state"] == "removed" {
             alerts.insert(expr.to_owned(), Vec::new());
         } else if let Some((off, _)) = expr
-            .strip_prefix("label_replace(0 * (")
-            .and_then(|rest| rest.split_once(") + time()"))
+            .strip_prefix("label_replace(0*(")
+            .and_then(|rest| rest.split_once(")+time()"))
         {
             alerts.extend(
-                off.split(" or ")
+                off.trim_end_matches('}')
+                    .split("}or")
                     .map(|series| (series.to_owned(), Vec::new())),
             );
         }

@@ -7,6 +7,7 @@ use std::path::Path;
 
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::peer::given;
+use gjallarhorn_router::alerts::{LABEL, Source};
 use serde::Deserialize as _;
 use serde_json::Value;
 
@@ -19,6 +20,18 @@ fn of_package(sources: &Path, folder: &Path) -> Result<()> {
     let rules = sources.join("rules/essential");
     for file in tree::files(&rules, ".yaml")? {
         fs::copy(rules.join(&file), folder.join(file))?;
+    }
+    Ok(())
+}
+
+/// The last release had the files of the package, and now they are one group.
+fn of_setup(sources: &Path, folder: &Path) -> Result<()> {
+    if sources != checkout() {
+        return of_package(sources, folder);
+    }
+    let label = format!("      {}: {}\n", LABEL.0, LABEL.1);
+    for file in Source::default().rule_files()? {
+        fs::write(folder.join(file.name), file.text.replace(&label, ""))?;
     }
     Ok(())
 }
@@ -134,4 +147,10 @@ fn nothing_rings_with_the_rules_of_the_package() -> Result<()> {
 #[ignore = "needs Prometheus, Alertmanager and the programs of the releases"]
 fn nothing_rings_with_the_rules_of_the_chart() -> Result<()> {
     nothing_rings(of_chart)
+}
+
+#[test]
+#[ignore = "needs Prometheus, Alertmanager and the programs of the releases"]
+fn nothing_rings_with_the_rules_of_setup() -> Result<()> {
+    nothing_rings(of_setup)
 }

@@ -17,10 +17,12 @@ use crate::pages::runbooks;
 
 /// The three have different labels, so `or` keeps all series. Info alerts colour nothing, and there
 /// may be thousands about data without a backup. The state of the Watchdog proves that alerts can
-/// fire.
+/// fire. The plain rules need no recording rule, so for them it is enough that they are loaded.
 pub(super) const QUERY: &str = "ALERTS{alertname!=\"BackupMissing\"} \
     or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"} \
-    or gjallarhorn:alert:state{alertname=\"Watchdog\"}";
+    or gjallarhorn:alert:state{alertname=\"Watchdog\"} \
+    or label_replace(group by (alertname, severity) (ALERTS{alertname=\"Watchdog\"}), \"alert_state\", \"fault\", \"\", \"\") \
+    and on () prometheus_rule_evaluation_failures_total{rule_group=~\".*;gjallarhorn-plain-watching\"}";
 /// The most alerts that are kept for a tile.
 const MAX_ALERTS: usize = 20;
 /// The labels that only some of the three have.

@@ -34,8 +34,8 @@ pub(super) struct Prometheus {
     pub(super) groups: Vec<Group>,
     /// Whether its last reload worked; `None` if it does not say.
     pub(super) has_reloaded: Option<bool>,
-    /// The URLs of the Alertmanagers that get its alerts.
-    alertmanagers: Vec<Url>,
+    /// The URLs of the Alertmanagers that get its alerts; `None` if it does not list them.
+    alertmanagers: Option<Vec<Url>>,
     /// `None` if it does not show its configuration.
     alerting: Option<Alerting>,
 }
@@ -172,7 +172,9 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
     let nodes: Answer<Found> = server.get("/api/v1/query?query=node_uname_info").await?;
     let members: Answer<Found> = server.get(UNSCRAPED_MEMBERS).await?;
     let rules: Answer<Groups> = server.get("/api/v1/rules?exclude_alerts=true").await?;
-    let alertmanagers: Answer<Alertmanagers> = server.get("/api/v1/alertmanagers").await?;
+    // VictoriaMetrics has neither of these two pages.
+    let alertmanagers: Option<Answer<Alertmanagers>> =
+        server.get("/api/v1/alertmanagers").await.ok();
     let config: Option<Answer<Yaml>> = server.get("/api/v1/status/config").await.ok();
     Ok(Prometheus {
         targets: targets.data.active_targets,
@@ -185,7 +187,7 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
         alerting: config
             .and_then(|config| configuration::<Config>(&config.data.yaml).ok())
             .map(|config| config.alerting),
-        alertmanagers: alertmanagers.data.active_alertmanagers,
+        alertmanagers: alertmanagers.map(|answer| answer.data.active_alertmanagers),
     })
 }
 
@@ -217,14 +219,18 @@ async fn reload(server: &Server) -> Option<bool> {
 /// What keeps alerts from Alertmanager. `lacking` are the URLs of those without our Watchdog; the
 /// others get it, whatever the URLs say.
 pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding> {
+    let Some(alertmanagers) = &prometheus.alertmanagers else {
+        return vec![Finding::not_checked(
+            "which Alertmanagers get its alerts, because it does not list them",
+        )];
+    };
     let is_listed = |url: &str| {
-        prometheus
-            .alertmanagers
+        alertmanagers
             .iter()
             .any(|one| address(&one.url) == address(url))
     };
     let unlisted = lacking.iter().copied().find(|url| !is_listed(url));
-    let what = match names(prometheus.alertmanagers.iter().map(|one| &one.url)).as_str() {
+    let what = match names(alertmanagers.iter().map(|one| &one.url)).as_str() {
         "" => Some("no alert leaves Prometheus, because it knows no Alertmanager".to_owned()),
         others => unlisted.map(|_| format!("alerts are sent to {others} only")),
     };

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_engine::Labels;
+use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_text::duration::exact;
 use serde::Deserialize;
 
@@ -125,7 +126,8 @@ fn old(groups: &[Group]) -> Option<Finding> {
     };
     let files: BTreeSet<&str> = groups
         .iter()
-        .filter(|group| group.rules.iter().any(is_old))
+        // The plain rules have no evidence on purpose.
+        .filter(|group| !group.name.starts_with(GROUP_PREFIX) && group.rules.iter().any(is_old))
         .map(|group| group.file.as_str())
         .collect();
     let what = format!(

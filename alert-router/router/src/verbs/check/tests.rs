@@ -153,7 +153,11 @@ proptest! {
 
 /// What is said of the shipped rules after `change`, which gets each as Prometheus lists it.
 fn judged(change: impl Fn(&mut Value)) -> Vec<String> {
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../rules/essential");
+    judged_in("../../rules/essential", change)
+}
+
+fn judged_in(folder: &str, change: impl Fn(&mut Value)) -> Vec<String> {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
     let mut groups = Vec::new();
     for file in folder.read_dir().unwrap() {
         let file: Value = gjallarhorn_service::config::load(&file.unwrap().path()).unwrap();
@@ -200,6 +204,11 @@ fn the_shipped_rules_are_good_but_not_without_their_records_or_evidence() {
         old.len() == 1 && old[0].contains("of an older release"),
         "{old:?}"
     );
+}
+
+#[test]
+fn the_plain_rules_are_good_too() {
+    assert_eq!(judged_in("../../rules/plain/essential", |_| ()), [""; 0]);
 }
 
 #[test]

@@ -234,13 +234,13 @@ fn one_invalid_trip_point_or_line_affects_no_other_value() {
     let stage = Stage::fixture("pi5");
     stage
         .machine
-        .write(&format!("{ZONE}/trip_point_0_temp"), "low");
+        .write(&format!("{ZONE}/trip_point_4_temp"), "low");
     let readings = "EXT5V_V volt(24)=5.0V\nHDMI_V volt(23)=nanV\n";
     stage.machine.write("dev/vcio/pmic_read_adc", readings);
     stage.rounds(at(0));
     assert_eq!(
         (stage.state_of(FAN), stage.state_of(PMIC)),
-        ("ok", "malformed")
+        ("malformed", "malformed")
     );
     let page = stage.page(at(0));
     assert_eq!(value(&page, "rpi_fan_rpm{fan=\"pwmfan\"}"), Some("1468"));
@@ -249,8 +249,9 @@ fn one_invalid_trip_point_or_line_affects_no_other_value() {
             &page,
             "rpi_temperature_limit_celsius{sensor=\"soc_kernel\",limit=\"critical\"}"
         ),
-        Some("110")
+        None
     );
+    assert!(value(&page, "rpi_temperature_celsius{sensor=\"soc_kernel\"}").is_some());
     assert_eq!(
         (
             value(&page, "rpi_supply_volts"),

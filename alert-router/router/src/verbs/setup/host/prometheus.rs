@@ -137,12 +137,13 @@ impl<'a> Configuration<'a> {
 
     /// Makes it load our folder, and not the same rules from the package too.
     pub(super) fn load_rules(&mut self) -> Result<()> {
+        const WATCHING: [&str; 2] = ["gjallarhorn-watching", "gjallarhorn-plain-watching"];
         let is_in = |file: &str, folder: &str| Path::new(file).parent() == Some(Path::new(folder));
         let groups = self.ask("/api/v1/rules?exclude_alerts=true")?.groups;
         let is_copy = |file: &str| !is_in(file, FOLDER) && !is_in(file, PACKAGED);
         if let Some(copy) = groups
             .iter()
-            .find(|group| group.name == "gjallarhorn-watching" && is_copy(&group.file))
+            .find(|group| WATCHING.contains(&group.name.as_str()) && is_copy(&group.file))
         {
             bail!(
                 "Prometheus has a copy of Gjallarhorn's rules, such as {}, so every alert would come twice. Remove it from \

@@ -1,4 +1,4 @@
-//! Reads the rule files.
+//! Reads the generated rule files, so that the tests check what Prometheus gets.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,0 +1,199 @@
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
+groups:
+- name: gjallarhorn-plain-house
+  rules:
+
+  # DiskErrors, from rules/source/essential/house.yaml
+  - alert: DiskErrors
+    expr: time() - house_filesystem_last_error_timestamp_seconds < 86400
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
+        Copy what you need from it ({{ $labels.device }}) first. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+      description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
+      over: |-
+        {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
+        {{ stripPort $labels.instance }}: {{ or $labels.mountpoint (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
+      runbook_url: /runbooks/DiskErrors
+      summary: |-
+        {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
+        {{ stripPort $labels.instance }}: {{ or $labels.mountpoint (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk
+
+  # EccNotReported, from rules/source/essential/house.yaml
+  - alert: EccNotReported
+    expr: house_ecc_reported == 0
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
+      description: The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or not.
+      over: '{{ stripPort $labels.instance }}: memory driver alert cleared'
+      runbook_url: /runbooks/EccNotReported
+      summary: '{{ stripPort $labels.instance }}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver'
+
+  # MainsLost, from rules/source/essential/house.yaml
+  - alert: MainsLost
+    expr: |-
+      max by (ups) (
+        house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+      ) == 1
+      unless on (ups) house_ups_status{status="CAL"} == 1
+    for: 30s
+    labels:
+      severity: critical
+    annotations:
+      action: 'Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
+      description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
+      over: '{{ or $labels.ups "UPS" }}: power cut alert cleared'
+      runbook_url: /runbooks/MainsLost
+      summary: |-
+        {{ or $labels.ups "UPS" }}: power cut
+        {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups) }}, the battery lasts {{ printf "%.0f" (first .).Value }} min
+        {{- else }}, running on battery{{ end }}. Shut down what can wait
+
+  # UpsBatteryLow, from rules/source/essential/house.yaml
+  - alert: UpsBatteryLow
+    expr: |-
+      max by (ups) (
+        house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}
+      ) == 1
+      and
+      max by (ups) (
+        house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+      ) == 1
+    labels:
+      severity: critical
+    annotations:
+      action: 'Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.'
+      description: There is no mains power, and the battery lasts only for a few minutes.
+      over: '{{ or $labels.ups "UPS" }}: low battery alert cleared'
+      runbook_url: /runbooks/UpsBatteryLow
+      summary: '{{ or $labels.ups "UPS" }}: battery nearly empty, everything on it stops within minutes. Shut down now'
+
+  # UpsBatteryOld, from rules/source/essential/house.yaml
+  - alert: UpsBatteryOld
+    expr: |-
+      max by (ups) (
+        house_ups_status{status="RB"} or network_ups_tools_ups_status{flag="RB"} or nut_ups_status{status="RB"}
+      ) == 1
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: 'Order the battery for this model; most can be replaced while the UPS runs. Then start a test: `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.'
+      description: The UPS has tested its battery and asks for a new one.
+      over: '{{ or $labels.ups "UPS" }}: worn battery alert cleared'
+      runbook_url: /runbooks/UpsBatteryOld
+      summary: '{{ or $labels.ups "UPS" }}: battery is worn out, the next power cut stops everything. Order a new one'
+
+  # UpsSilent, from rules/source/essential/house.yaml
+  - alert: UpsSilent
+    expr: house_ups_up == 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See the reason: `gjallarhorn-exporter explain house` on {{ stripPort $labels.instance }}. Most often unplugging the USB cable and plugging it in again helps.'
+      description: Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
+      over: '{{ $labels.ups }}: silent UPS alert cleared'
+      runbook_url: /runbooks/UpsSilent
+      summary: '{{ $labels.ups }}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
+
+  # GatewayDown, from rules/source/essential/house.yaml
+  - alert: GatewayDown
+    expr: |-
+      max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+      unless
+      max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
+    for: 3m
+    labels:
+      severity: warning
+    annotations:
+      action: Look at the gateway's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
+      description: Neither the gateway nor anything outside of the house answers.
+      over: 'home: gateway alert cleared'
+      runbook_url: /runbooks/GatewayDown
+      summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
+
+  # InternetDown, from rules/source/essential/house.yaml
+  - alert: InternetDown
+    expr: |-
+      max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
+      unless
+      max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
+      description: Backups to other places, certificates and updates have to wait, and so do these messages.
+      over: 'home: internet alert cleared'
+      runbook_url: /runbooks/InternetDown
+      summary: 'home: no internet, nothing outside of the house answers. Check the modem, then call the provider'
+
+  # DnsDown, from rules/source/essential/house.yaml
+  - alert: DnsDown
+    expr: |-
+      max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
+      and
+      max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
+    for: 3m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.'
+      description: 'For most programs this is the same as no internet: websites do not open, and images are not pulled.'
+      over: 'home: DNS alert cleared'
+      runbook_url: /runbooks/DnsDown
+      summary: 'home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)'
+
+  # WebsiteDown, from rules/source/essential/house.yaml
+  - alert: WebsiteDown
+    expr: |-
+      max by (target) (
+        house_probe_success{layer="web"}
+        or
+        label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+      ) == 0
+      unless on ()
+      min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502 or 503 comes from the ingress: its pod does not run.'
+      description: It does not answer, or answers with an error.
+      over: '{{ $labels.target }}: website alert cleared'
+      runbook_url: /runbooks/WebsiteDown
+      summary: '{{ $labels.target }}: website does not work, internet and DNS do. Check its pod and the ingress'
+
+  # WebsiteCertExpiring, from rules/source/essential/house.yaml
+  - alert: WebsiteCertExpiring
+    expr: |-
+      (
+        max by (target) (
+          house_certificate_expiry_timestamp_seconds
+          or
+          label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
+        ) / 86400 - time() / 86400
+      ) < 7
+      unless on (target) (
+        changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
+        and house_certificate_expiry_timestamp_seconds > time()
+      )
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.'
+      description: Certificates are renewed weeks before their end. This one was not.
+      over: '{{ $labels.target }}: certificate alert cleared'
+      runbook_url: /runbooks/WebsiteCertExpiring
+      summary: |-
+        {{ $labels.target }}: certificate
+        {{- if le $value 0.0 }} has expired, browsers refuse the website
+        {{- else if lt $value 2.0 }} ends in less than 2 days, then browsers refuse it
+        {{- else }} ends in {{ printf "%.0f" $value }} days, then browsers refuse it{{ end }}. Renew it

@@ -1,0 +1,59 @@
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
+groups:
+- name: gjallarhorn-plain-node
+  rules:
+
+  # NodeSwapOn, from rules/source/essential/node.yaml
+  - alert: NodeSwapOn
+    expr: node_conformity_ok{check="swap_off"} == 0
+    for: 1m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Turn it off: `swapoff -a`. Then remove what turns it on, or it is back after the next reboot: the runbook has the commands.'
+      description: 'Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does not refuse to run with swap.'
+      over: '{{ stripPort $labels.instance }}: swap alert cleared'
+      runbook_url: /runbooks/NodeSwapOn
+      summary: |-
+        {{ $known := query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
+        {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" -}}
+        {{ stripPort $labels.instance }}: swap is on
+        {{- if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance) }} again{{ end }} (
+        {{- with $on }}{{ reReplaceAll "^/dev/" "" (first .).Labels.device }}
+        {{- if gt (len .) 1 }} and {{ len (slice . 1) }} more{{ end }}, {{ end -}}
+        {{ if and $known (ne (first $known).Labels.by "unknown") }}brought back by {{ reReplaceAll "_" "-" (first $known).Labels.by }}
+        {{- else }}cause unknown{{ end }})
+
+  # NodeHostnameMismatch, from rules/source/essential/node.yaml
+  - alert: NodeHostnameMismatch
+    expr: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Set one lowercase name on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when the node leaves and joins again (runbook).'
+      description: Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
+      over: '{{ stripPort $labels.instance }}: hostname alert cleared'
+      runbook_url: /runbooks/NodeHostnameMismatch
+      summary: |-
+        {{ stripPort $labels.instance }}:
+        {{- with query (printf `node_conformity_info{instance=%q}` $labels.instance) }}{{ with (first .).Labels }}
+        {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{ .hostname }}" on the host. Rename the host
+        {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname }}" after a reboot. Fix /etc/hostname
+        {{- else }} hostname "{{ .hostname }}" is not a valid Kubernetes node name. Rename the host{{ end -}}
+        {{ end }}{{ else }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end }}
+
+  # NodeMemoryCgroupOff, from rules/source/essential/node.yaml
+  - alert: NodeMemoryCgroupOff
+    expr: |-
+      node_conformity_ok{check="cgroup_memory"} == 0
+      and on (job, instance) (node_conformity_info{node!=""} or node_conformity_ok{check="swap_off"})
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+      description: Without it the kubelet may not start, and one pod can use all the memory of the node.
+      over: '{{ stripPort $labels.instance }}: memory cgroup alert cleared'
+      runbook_url: /runbooks/NodeMemoryCgroupOff
+      summary: '{{ stripPort $labels.instance }}: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory'

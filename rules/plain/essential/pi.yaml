@@ -1,0 +1,77 @@
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
+groups:
+- name: gjallarhorn-plain-pi
+  rules:
+
+  # PiUnderVoltage, from rules/source/essential/pi.yaml
+  - alert: PiUnderVoltage
+    expr: |-
+      floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+      or
+      0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0
+    labels:
+      severity: warning
+    annotations:
+      action: 'Use a short, thick cable and the official power supply for this board. Until then, unplug USB disks: they draw the most power.'
+      description: The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets the board.
+      over: '{{ stripPort $labels.instance }}: power supply alert cleared'
+      runbook_url: /runbooks/PiUnderVoltage
+      summary: |-
+        {{ stripPort $labels.instance }}: power supply too weak: {{ if gt $value 0.0 }}{{ $value }} voltage {{ if eq $value 1.0 }}drop{{ else }}drops{{ end }} in 10 min
+        {{- else }}below 4.63 V the whole time{{ end }}. Check cable and charger
+
+  # PiThrottled, from rules/source/essential/pi.yaml
+  - alert: PiThrottled
+    expr: |-
+      max by (job, instance) (
+        max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
+        or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+        or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
+          rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}
+          or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
+        )
+      ) == 1
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Find the cause: `gjallarhorn-exporter explain pi`. If the board is hot, check fan, dust and airflow. If not, check the power supply.'
+      description: The firmware runs the CPU slower than Linux asks for. Everything on this board is slow, and tools such as `top` still show full speed.
+      over: '{{ stripPort $labels.instance }}: CPU throttling alert cleared'
+      runbook_url: /runbooks/PiThrottled
+      summary: |-
+        {{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
+        {{ stripPort $labels.instance }}: CPU
+        {{- with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance $labels.instance) }} at {{ printf "%.1f" (first .).Value }}
+        {{- range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance) }} of {{ printf "%.1f" .Value }}{{ end }} GHz
+        {{- else }} throttled{{ end }}
+        {{- with $hot }}, {{ printf "%.0f" (first .).Value }} °C{{ end -}}
+        . {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
+        {{- else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance)) }}Check its power supply
+        {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
+        {{- else if $hot }}Add a fan or improve airflow
+        {{- else }}Check its cooling and power supply{{ end }}
+
+  # PiTooHot, from rules/source/essential/pi.yaml
+  - alert: PiTooHot
+    expr: |-
+      max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+      >= on (job, instance) (
+        min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
+        or on (job, instance)
+        group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
+        or on (job, instance)
+        group by (job, instance) (rpi_temperature_celsius) * 80
+      )
+    for: 1m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Open the case or point a fan at the board. Then see what uses the CPU: `top`.'
+      description: The CPU is at its temperature limit and runs as slowly as it can. At 110 °C the board switches itself off.
+      over: '{{ stripPort $labels.instance }}: CPU temperature alert cleared'
+      runbook_url: /runbooks/PiTooHot
+      summary: |-
+        {{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }} °C, throttled to protect itself. {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
+        {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
+        {{- else }}Add a fan or improve airflow{{ end }}

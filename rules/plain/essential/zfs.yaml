@@ -1,0 +1,477 @@
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
+groups:
+- name: gjallarhorn-plain-zfs
+  rules:
+
+  # ZfsPoolSuspended, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolSuspended
+    expr: zfs_pool_state{state="suspended"} == 1
+    labels:
+      severity: critical
+    annotations:
+      action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Do not reboot before that: unsaved writes are still in memory.'
+      description: |-
+        Too many disks of {{ $labels.pool }} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.
+        {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p) }} Failed: {{ range $at, $disk := sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name }}{{ end }}.{{ end }}
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, SUSPENDED alert cleared'
+      runbook_url: /runbooks/ZfsPoolSuspended
+      summary: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} SUSPENDED, all writes stopped
+        {{- range query (printf `topk(1, count by (group) (label_replace( zfs_vdev_damaged{%s} == 1 or on (vdev) sum by (vdev) (zfs_vdev_errors_total{%s,type=~"read|write"}) > 0 and on (vdev) zfs_vdev_info{%s,type=~"disk|file"}, "group", "$1", "vdev", "([^/]+)/.*")))` $p $p $p) -}}
+        , {{ .Value }} {{ if eq .Value 1.0 }}disk{{ else }}disks{{ end }}{{ with .Labels.group }} of {{ . }}{{ end }} failed
+        {{- else }}. Check disk cables and power{{ end }}
+
+  # ZfsPoolUnavailable, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolUnavailable
+    expr: |-
+      max by (job, instance, pool) (
+        zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} == 1 and on (job, instance, pool) (
+          zfs_vdev_damaged unless on (job, instance, pool) zfs_pool_redundancy_remaining >= 0
+          or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m]) == 1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m == 1
+        )
+      )
+      or
+      (
+        max by (job, instance, pool) (zfs_pool_state{state="transitioning"}) == 1
+        and on (job, instance, pool) zfs_pool_redundancy_remaining < 0
+      )
+      or
+      max by (job, instance, pool) (
+        min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1
+        and on (job, instance, pool) zfs_pool_state{state="transitioning"} == 1
+        and on (job, instance, pool) zfs_pool_state{state="transitioning"} offset 10m == 1
+        unless on (job, instance, pool) zfs_pool_redundancy_remaining
+      )
+    labels:
+      severity: critical
+    annotations:
+      action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      description: |-
+        {{ $labels.pool }} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.
+        {{- "" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p) }} Failed: {{ range $at, $disk := sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name }}{{ end }}.{{ end }}
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, UNAVAILABLE alert cleared'
+      runbook_url: /runbooks/ZfsPoolUnavailable
+      summary: |-
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} cannot be opened, its data is unavailable
+        {{- range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q} == 1)` $labels.instance $labels.pool) -}}
+        . {{ .Value }} {{ if eq .Value 1.0 }}disk is{{ else }}disks are{{ end }} missing
+        {{- else }}. Check cables and power{{ end }}
+
+  # ZfsPoolStalled, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolStalled
+    expr: (zfs_pool_stalled_seconds or zfs_pool_txg_syncing_seconds) > 60
+    for: 1m
+    labels:
+      severity: critical
+    annotations:
+      action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then reseat or power-cycle the disk that is named there.
+      description: The disks of {{ $labels.pool }} neither answer nor report an error, so `zpool status` still says ONLINE. Programs that write to the pool hang.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stuck write alert cleared'
+      runbook_url: /runbooks/ZfsPoolStalled
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not responding, write stuck for {{ humanizeDuration $value }}. Check cable and controller'
+
+  # ZfsPoolMissing, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolMissing
+    expr: zfs_pool_imported == 0
+    for: 5m
+    labels:
+      severity: critical
+    annotations:
+      action: 'See which pools can be imported: `zpool import`. Then run `zpool import {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      description: '{{ $labels.pool }} was here before the last boot, or is named in the exporter''s configuration, and is not imported now.'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool alert cleared'
+      runbook_url: /runbooks/ZfsPoolMissing
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported, its data is unavailable. Run zpool import {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
+
+  # ZfsPoolRemoved, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolRemoved
+    expr: time() - zfs_pool_removed_timestamp_seconds < 3600
+    labels:
+      severity: info
+    annotations:
+      action: 'If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.'
+      description: '{{ $labels.pool }} was in use and is not any more. It is no longer watched, and not missed after a reboot.'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool alert cleared'
+      runbook_url: /runbooks/ZfsPoolRemoved
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} was exported or destroyed. Nothing to do if that was you'
+
+  # ZfsRedundancyExhausted, from rules/source/essential/zfs.yaml
+  - alert: ZfsRedundancyExhausted
+    expr: |-
+      min by (job, instance, pool, vdev) (
+        zfs_vdev_redundancy_remaining
+        and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed > 0
+      ) <= 0
+    labels:
+      severity: critical
+    annotations:
+      action: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
+        {{ range $first -}}
+        {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
+        {{ if $next }}{{ (first $next).Labels.action }}
+        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
+        {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose: `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
+        {{- end }}
+        {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
+        {{- end }}
+      description: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        One vdev of {{ $labels.pool }} has no redundancy left. If another of its disks fails, the whole pool is lost.
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}).{{ end }}{{ end }}
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared'
+      runbook_url: /runbooks/ZfsRedundancyExhausted
+      summary: |-
+        {{ $below := print $labels.vdev "/.*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
+        {{- if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p) }} DEGRADED,{{ end }} can lose 0 more disks. {{ if eq $step "replace" }}Replace {{ $name }} now
+        {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
+        {{- else if eq $step "online" }}Bring {{ $name }} online now
+        {{- else if eq $step "import" }}Disk ({{ $name }}) has a new name
+        {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
+        {{- else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)) }}Resilvering
+        {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
+        {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
+        {{- else }}See zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+
+  # ZfsPoolDegraded, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolDegraded
+    expr: |-
+      zfs_pool_state{state="degraded"} == 1
+      unless on (job, instance, pool) (
+        min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
+        unless on (job, instance, pool) zfs_pool_redundancy_remaining
+      )
+      or (zfs_pool_state{state="degraded"} == 0) + 1 and on (job, instance, pool) zfs_pool_failed_disks
+    for: 15s
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
+        {{ range $first -}}
+        {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
+        {{ if $next }}{{ (first $next).Labels.action }}
+        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
+        {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose: `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
+        {{- end }}
+        {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
+        {{- end }}
+      description: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $labels.pool }} still serves all its data, but with fewer sound disks than it was built with.
+        {{- if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p) }} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{ end }}
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}).{{ end }}{{ end }}
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared'
+      runbook_url: /runbooks/ZfsPoolDegraded
+      summary: |-
+        {{ $below := ".*" }}{{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $repairs := query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below) -}}
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
+        {{ $lost := query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p) -}}
+        {{ $log := query (printf `zfs_vdev_damaged{%s} == 1` $p) -}}
+        {{ $spare := query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p) -}}
+        {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = and (ne $step "check") (ne (first $repairs).Labels.state "online") }}{{ end -}}
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
+        {{- if gt (len $lost) 1 }} lost {{ len $lost }} disks{{ $alone = false }}
+        {{- else if $lost }} lost a disk
+        {{- else if $log }} lost a log device
+        {{- else if $alone }} has a disk with {{ range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev) }}{{ .Value }} {{ end }}errors
+        {{- else if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p) }} uses a failed disk{{ $alone = and (ne $step "check") (eq (len $repairs) 1) }}
+        {{- else }} DEGRADED{{ end }}
+        {{- if $alone }} ({{ $name }}){{ end }}
+        {{- range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p) }}, can lose {{ .Value }} more{{ end -}}
+        . {{ if eq $step "replace" }}Replace {{ if $alone }}it{{ else }}{{ $name }} first{{ end }}
+        {{- else if eq $step "check" }}Replace no disk yet, check controller and cables
+        {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
+        {{- else if eq $step "import" }}{{ if $alone }}It{{ else }}One{{ end }} has a new name
+        {{- else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
+        {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
+        {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
+        {{- else if $spare }}A spare has taken over
+        {{- else }}See zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+
+  # ZfsDataErrors, from rules/source/essential/zfs.yaml
+  - alert: ZfsDataErrors
+    expr: zfs_pool_data_errors > 0
+    labels:
+      severity: critical
+    annotations:
+      action: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{ end -}}
+        List the files as root: `zpool status -v {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Restore each from a backup or a snapshot, then run `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+      description: ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data is fine.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files alert cleared'
+      runbook_url: /runbooks/ZfsDataErrors
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has damaged files ({{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}). Restore them from a backup'
+
+  # ZfsErrorsOnMostDisks, from rules/source/essential/zfs.yaml
+  - alert: ZfsErrorsOnMostDisks
+    expr: |-
+      count by (job, instance, pool) (sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+        zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+      ))
+      * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0 and on (job, instance, pool, vdev) group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
+      > count by (job, instance, pool) (group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) / 2
+    labels:
+      severity: warning
+    annotations:
+      action: 'Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      description: Disks seldom fail together. A new disk would get the same errors, and its resilver can damage data.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, errors on most disks alert cleared'
+      runbook_url: /runbooks/ZfsErrorsOnMostDisks
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has errors on {{ $value }} disks. Replace none yet, check controller, cables and power'
+
+  # ZfsDeviceErrors, from rules/source/essential/zfs.yaml
+  - alert: ZfsDeviceErrors
+    expr: |-
+      (
+        sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+          zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+        ))
+        * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+      )
+      * on (job, instance, pool, vdev) group_left (state) (
+        topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
+        or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
+      )
+      > 0
+      unless on (job, instance, pool, vdev) zfs_disk_earlier_errors{was="faulted"}
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ if query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p) }}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`dmesg -T | tail -50`). Then run `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.{{ else -}}
+        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was a cable: `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`{{ if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev) }} and `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`{{ end }}. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
+        {{- end }}
+      description: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}The disk ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} has had read, write or checksum errors {{ if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev) }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
+      over: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ stripPort $labels.instance }}: disk {{ range $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool {{ $labels.pool }}, errors alert cleared
+      runbook_url: /runbooks/ZfsDeviceErrors
+      summary: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ stripPort $labels.instance }}: disk {{ range $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool {{ $labels.pool }} has {{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}. {{ if $labels.state }}ZFS calls it DEGRADED{{ else }}Check its cable and SMART{{ end }}
+
+  # ZfsDiskDropped, from rules/source/essential/zfs.yaml
+  - alert: ZfsDiskDropped
+    expr: zfs_disk_drops > 0
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      action: Look for the cause in `dmesg -T`. Then `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` ends this alert, also if you pulled the disk yourself.
+      description: A bad cable, weak power or a dying disk will drop it again.
+      over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), dropped disk alert cleared'
+      runbook_url: /runbooks/ZfsDiskDropped
+      summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }} was gone for a moment. Check its cable'
+
+  # ZfsDiskSlow, from rules/source/essential/zfs.yaml
+  - alert: ZfsDiskSlow
+    expr: |-
+      (
+        zfs_vdev_slow_ios_total
+        * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+      )
+      - on (job, instance, pool, vdev) group_left ()
+      min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
+      > 0
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        Find the cause: `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `dmesg -T | tail -50`. If it is the disk{{ range $info }} ({{ .Labels.name }}){{ end }}, replace it before it fails: {{ range $info }}{{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`{{ end }}.
+      description: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}The disk ({{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+      over: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ stripPort $labels.instance }}: disk {{ range $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool {{ $labels.pool }}, slow disk alert cleared
+      runbook_url: /runbooks/ZfsDiskSlow
+      summary: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ stripPort $labels.instance }}: disk {{ range $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool {{ $labels.pool }} is very slow to answer. Check its cable and SMART
+
+  # ZfsSpareFailed, from rules/source/essential/zfs.yaml
+  - alert: ZfsSpareFailed
+    expr: |-
+      max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
+      * on (job, instance, pool, vdev) group_left (class, disk)
+      topk by (job, instance, pool, vdev) (1, zfs_vdev_info{class=~"spare|cache"})
+      == 1
+      unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"}
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ range $info }}Check the cable of the disk ({{ .Labels.name }}). If it does not come back: {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}.
+        {{- else }}See what is wrong with it: `zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Remove it with `zpool remove`, then add a new one.{{ end }}
+      description: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool }} fails, nothing takes its place.
+        {{- else }}The data of {{ $labels.pool }} is safe, reading it may be slower.{{ end }}
+        {{- range $info }} Disk: {{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}.{{ end }}
+      over: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ stripPort $labels.instance }}: {{ $labels.class }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool {{ $labels.pool }}, alert cleared
+      runbook_url: /runbooks/ZfsSpareFailed
+      summary: |-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
+        {{ stripPort $labels.instance }}: {{ $labels.class }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool {{ $labels.pool }} failed
+        {{- if eq $labels.class "spare" }}, it cannot take over{{ end }}. Replace it
+
+  # ZfsResilverStalled, from rules/source/essential/zfs.yaml
+  - alert: ZfsResilverStalled
+    expr: |-
+      zfs_scan_active{function="resilver"} == 1
+      and on (job, instance, pool)
+      max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0
+    for: 3h
+    labels:
+      severity: warning
+    annotations:
+      action: 'Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
+      description: Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared'
+      runbook_url: /runbooks/ZfsResilverStalled
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has not resilvered anything for 3 hours. Check dmesg -T'
+
+  # ZfsScrubOverdue, from rules/source/essential/zfs.yaml
+  - alert: ZfsScrubOverdue
+    expr: |-
+      floor((time() - (
+        (
+          zfs_pool_last_scrub_completed_timestamp_seconds
+          or on (job, instance, pool)
+          (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+          or on (job, instance, pool)
+          (
+            zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
+            unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
+          )
+        )
+      )) / 86400) >= 35
+      unless on (job, instance, pool)
+      (
+        last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
+        unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
+      )
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
+        Import the pool, run `zpool scrub -w {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`, and wait 20 seconds before you export it again.
+        {{- else -}}
+        Start one: `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
+      description: A scrub reads all data and repairs silent corruption while there is still a good copy.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub alert cleared'
+      runbook_url: /runbooks/ZfsScrubOverdue
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days. Run zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}'
+
+  # ZfsPoolCapacity, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolCapacity
+    expr: |-
+      floor(100 * (
+        1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+        or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+        unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+      )) >= 90
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      description: |-
+        ZFS slows down above 90 %, and writes fail when the pool is full.
+        {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, 90 % full alert cleared'
+      runbook_url: /runbooks/ZfsPoolCapacity
+      summary: |-
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels -}}
+        {{ if eq .holder "snapshots" }}Delete snapshots of{{ else if eq .holder "data" }}Move data out of{{ else }}Reserve less for{{ end }} {{ reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }}, or add disks
+
+  # ZfsPoolFull, from rules/source/essential/zfs.yaml
+  - alert: ZfsPoolFull
+    expr: |-
+      floor(100 * (
+        1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+        or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+        unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+      )) >= 95
+      and on (job, instance, pool)
+      (
+        zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h])
+        or
+        zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32, 128 * 2^30)
+        - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])
+      ) <= 0.001 * zfs_pool_size_bytes
+    for: 5m
+    labels:
+      severity: critical
+    annotations:
+      action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
+      description: |-
+        The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+        {{- range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }} In {{ .Labels.holder }}: {{ humanize1024 .Value }}B, most in {{ .Labels.dataset }}.{{ end }}
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared'
+      runbook_url: /runbooks/ZfsPoolFull
+      summary: |-
+        {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end }}. {{ with query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool) }}{{ with (first .).Labels -}}
+        {{ if eq .holder "snapshots" }}Delete snapshots of{{ else if eq .holder "data" }}Move data out of{{ else }}Reserve less for{{ end }} {{ reReplaceAll "^.{2,}(.{22})$" "…$1" .dataset }}{{ end }}{{ else }}Free space{{ end }} now

@@ -1,0 +1,135 @@
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
+groups:
+- name: gjallarhorn-plain-backup-optional
+  rules:
+
+  # BackupTakesTooLong, from rules/source/optional/backup.yaml
+  - alert: BackupTakesTooLong
+    expr: |-
+      time() - backup_running_since_timestamp_seconds
+      and backup_run_deadline_timestamp_seconds < time()
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.'
+      description: The next backup cannot start, or runs beside this one.
+      over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}long backup run alert cleared'
+      runbook_url: /runbooks/BackupTakesTooLong
+      summary: |-
+        {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
+        {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
+        {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+        {{ $labels.target }}: backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} running for {{ template "span" $value }}
+        {{- range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }}, usually {{ template "span" .Value }}{{ end }}. Is it stuck?
+
+  # BackupInFuture, from rules/source/optional/backup.yaml
+  - alert: BackupInFuture
+    expr: backup_in_future_timestamp_seconds - time() > 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time.
+      description: It does not count before its time has come, so the backup may be reported as overdue.
+      over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}backup in the future alert cleared'
+      runbook_url: /runbooks/BackupInFuture
+      summary: |-
+        {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
+        {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
+        {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+        {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} is dated {{ template "span" $value }} ahead. Check the clocks
+
+  # BackupStaleLock, from rules/source/optional/backup.yaml
+  - alert: BackupStaleLock
+    expr: backup_stale_locks > 0
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: |-
+        {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
+        Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy.
+        {{- else -}}
+        `restic unlock` removes the locks of programs that do not run any more, and no others.{{ end }}
+      description: A run was interrupted and did not clean up.
+      over: '{{ $labels.target }}: stale lock alert cleared'
+      runbook_url: /runbooks/BackupStaleLock
+      summary: |-
+        {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
+        {{ $value }} interrupted zfs receive, the next replication may fail. Resume or abort it
+        {{- else -}}
+        {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Run restic unlock{{ end }}
+
+  # BackupSpaceLow, from rules/source/optional/backup.yaml
+  - alert: BackupSpaceLow
+    expr: |-
+      backup_free_bytes
+      < on (job, instance, target) group_left ()
+      0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
+    for: 6h
+    labels:
+      severity: warning
+    annotations:
+      action: See what uses the space, then delete old backups with the tool that made them, or add a disk.
+      description: The backups stop when the disk is full.
+      over: '{{ $labels.target }}: low backup space alert cleared'
+      runbook_url: /runbooks/BackupSpaceLow
+      summary: '{{ $labels.target }}: {{ humanize1024 $value }}B left for backups, full within a week at this rate. Make room'
+
+  # BackupVerifyOverdue, from rules/source/optional/backup.yaml
+  - alert: BackupVerifyOverdue
+    expr: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
+    labels:
+      severity: warning
+    annotations:
+      action: 'Start the verification by hand: `gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see why its timer did not.'
+      description: Damaged backups look good until somebody reads them.
+      over: '{{ $labels.target }}: overdue verification alert cleared'
+      runbook_url: /runbooks/BackupVerifyOverdue
+      summary: '{{ $labels.target }}: backups were last verified {{ $value }} days ago. Verify them again'
+
+  # BackupWatchedTwice, from rules/source/optional/backup.yaml
+  - alert: BackupWatchedTwice
+    expr: |-
+      count by (kind, location) (
+        group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})
+      ) > 1
+    for: 1h
+    labels:
+      severity: info
+    annotations:
+      action: Ask Prometheus for `backup_target_info{kind="{{ $labels.kind }}"}` to see which they are. Remove the target from `/etc/gjallarhorn/exporter.yaml` on all but one.
+      description: Each of these exporters watches the backups of the whole cluster.
+      over: '{{ $labels.kind }}: watched twice alert cleared'
+      runbook_url: /runbooks/BackupWatchedTwice
+      summary: '{{ $labels.kind }}: {{ $value }} exporters report the same backups, so each alert is sent {{ $value }} times. Keep one'
+
+  # BackupCopiesMissing, from rules/source/optional/backup.yaml
+  - alert: BackupCopiesMissing
+    expr: |-
+      (
+        sum by (asset, place) (max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h])
+        unless (last_over_time(backup_asset_fresh_copies[1h]) and on () up unless on (job, instance) up)) and on (asset, place) backup_asset_fresh_copies{place="offsite"})
+        < on (asset) group_left () max by (asset) (backup_asset_needed_offsite_copies)
+      )
+      or on (asset)
+      (
+        sum by (asset) (max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h])
+        unless (last_over_time(backup_asset_fresh_copies[1h]) and on () up unless on (job, instance) up)) and on (asset) backup_asset_fresh_copies)
+        < on (asset) max by (asset) (backup_asset_needed_copies)
+      )
+    for: 1h
+    labels:
+      severity: warning
+    annotations:
+      action: 'See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.'
+      description: A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
+      over: '{{ $labels.asset }}: missing copies alert cleared'
+      runbook_url: /runbooks/BackupCopiesMissing
+      summary: |-
+        {{ $labels.asset }}: {{ if eq $value 0.0 }}no fresh copy{{ else }}only {{ $value }} fresh {{ if eq $value 1.0 }}copy{{ else }}copies{{ end }}{{ end }}
+        {{- if $labels.place }} in another house
+        {{- range query (printf `max(last_over_time(backup_asset_needed_offsite_copies{asset=%q}[1h]))` $labels.asset) }} ({{ .Value }} needed){{ end }}
+        {{- else }}
+        {{- range query (printf `max(last_over_time(backup_asset_needed_copies{asset=%q}[1h]))` $labels.asset) }} ({{ .Value }} needed){{ end }}{{ end }}

@@ -1,0 +1,216 @@
+# Plain alert rules of Gjallarhorn. Copy this file to change it. docs/rules.md says what the default rules do better.
+groups:
+- name: gjallarhorn-plain-quorum-optional
+  rules:
+
+  # VoterNotPromoted, from rules/source/optional/quorum.yaml
+  - alert: VoterNotPromoted
+    expr: |-
+      max by (cluster) (quorum_members_online{role="standby"}) > 0
+      and on (cluster)
+      max by (cluster) (quorum_voters_online) < 3
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the certificate.'
+      description: The leader should replace a failed voter with a standby within half a minute, and has not done so.
+      over: '{{ $labels.cluster }}: standby not promoted alert cleared'
+      runbook_url: /runbooks/VoterNotPromoted
+      summary: '{{ $labels.cluster }}: fewer than 3 voters, {{ $value }} {{ if eq $value 1.0 }}standby is{{ else }}standbys are{{ end }} not promoted. Check the leader''s log'
+
+  # LeaderFlapping, from rules/source/optional/quorum.yaml
+  - alert: LeaderFlapping
+    expr: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4
+    labels:
+      severity: warning
+    annotations:
+      action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.'
+      description: The cluster keeps losing its leader because it answers too late, most often because of its disk.
+      over: '{{ $labels.cluster }}: frequent elections alert cleared'
+      runbook_url: /runbooks/LeaderFlapping
+      summary: '{{ $labels.cluster }}: {{ $value }} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
+
+  # SplitView, from rules/source/optional/quorum.yaml
+  - alert: SplitView
+    expr: |-
+      count by (cluster) (count by (cluster, member) (
+        quorum_leader_info
+        unless on (job, instance) ALERTS{alertname="SeparateCluster"}
+        unless on (cluster) ALERTS{alertname="SeparateCluster",instance=""}
+      )) > 1
+      or on (cluster)
+      max by (cluster) (quorum_leaders_claimed) > 1
+    for: 30s
+    labels:
+      severity: critical
+    annotations:
+      action: Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node.
+      description: Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of one get lost.
+      over: '{{ $labels.cluster }}: several leaders alert cleared'
+      runbook_url: /runbooks/SplitView
+      summary: '{{ $labels.cluster }}: {{ $value }} nodes are seen as leader, the cluster may be split. Check the network'
+
+  # PartialPartition, from rules/source/optional/quorum.yaml
+  - alert: PartialPartition
+    expr: |-
+      quorum_peer_up == 0
+      and on (cluster, peer)
+      max by (cluster, peer) (quorum_peer_up) == 1
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      action: 'On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $labels.node }}`.'
+      description: The connection between two members is blocked. The cluster may stop when the leader changes.
+      over: '{{ $labels.cluster }}: {{ stripPort $labels.instance }} to {{ $labels.node }}, connection alert cleared'
+      runbook_url: /runbooks/PartialPartition
+      summary: '{{ $labels.cluster }}: {{ stripPort $labels.instance }} cannot reach {{ $labels.node }}, other nodes can. Check firewall and route'
+
+  # RoleTableDiffers, from rules/source/optional/quorum.yaml
+  - alert: RoleTableDiffers
+    expr: max by (cluster, node) (quorum_peer_table_differs) == 1
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
+      description: A voter or standby should have the leader's member list within seconds.
+      over: '{{ $labels.cluster }}: {{ $labels.node }}, member list alert cleared'
+      runbook_url: /runbooks/RoleTableDiffers
+      summary: '{{ $labels.cluster }}: {{ $labels.node }} has a different member list than the leader, it may be behind. Check its log'
+
+  # RemovedNodeRunning, from rules/source/optional/quorum.yaml
+  - alert: RemovedNodeRunning
+    expr: |-
+      max by (cluster, node) (quorum_peer_member) == 0
+      and on (cluster, node)
+      max by (cluster, node) (quorum_peer_up) == 1
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}`microk8s leave`{{ end }}.'
+      description: The node is running, but the leader does not list it as a member.
+      over: '{{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared'
+      runbook_url: /runbooks/RemovedNodeRunning
+      summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Run leave there'
+
+  # DomainNotTolerated, from rules/source/optional/quorum.yaml
+  - alert: DomainNotTolerated
+    expr: |-
+      max by (cluster) (quorum_domain_loss_tolerable) == 0
+      and on (cluster)
+      max by (cluster) (quorum_failure_domains) > 1
+    for: 15m
+    labels:
+      severity: info
+    annotations:
+      action: 'See which node is in which domain: `gjallarhorn-exporter explain quorum`. Three domains with one voter each survive the loss of one.'
+      description: Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails.
+      over: '{{ $labels.cluster }}: failure domain alert cleared'
+      runbook_url: /runbooks/DomainNotTolerated
+      summary: '{{ $labels.cluster }}: losing one failure domain stops the cluster, it has too many voters. Spread them'
+
+  # CertMismatch, from rules/source/optional/quorum.yaml
+  - alert: CertMismatch
+    expr: |-
+      count by (cluster) (count by (cluster, fingerprint) (
+        quorum_certificate_info
+        unless on (job, instance) ALERTS{alertname="SeparateCluster"}
+        unless on (cluster) ALERTS{alertname="SeparateCluster",instance=""}
+      )) > 1
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Compare them: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`sha256sum` of etcd''s authority{{ else }}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{ end }} on each node.'
+      description: All nodes of a cluster need the same {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}authority{{ else }}certificate and key{{ end }}.
+      over: '{{ $labels.cluster }}: different certificates alert cleared'
+      runbook_url: /runbooks/CertMismatch
+      summary: '{{ $labels.cluster }}: nodes have {{ $value }} different cluster certificates and reject each other. Copy one to all'
+
+  # StoreDiskLow, from rules/source/optional/quorum.yaml
+  - alert: StoreDiskLow
+    expr: |-
+      quorum_store_free_bytes < 256 * 2^20
+      or
+      quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete old logs: `journalctl --vacuum-size=200M`.'
+      description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
+      over: '{{ stripPort $labels.instance }}: datastore disk space alert cleared'
+      runbook_url: /runbooks/StoreDiskLow
+      summary: '{{ stripPort $labels.instance }}: {{ humanize1024 $value }}B left on the datastore''s disk, this voter fails when it is full. Free up space'
+
+  # StoreCorrupt, from rules/source/optional/quorum.yaml
+  - alert: StoreCorrupt
+    expr: quorum_store_corrupt_files > 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
+      description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
+      over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
+      runbook_url: /runbooks/StoreCorrupt
+      summary: '{{ stripPort $labels.instance }}: dqlite found {{ $value }} corrupt {{ if eq $value 1.0 }}file{{ else }}files{{ end }} and repaired the datastore. Check the disk'
+
+  # StoreGap, from rules/source/optional/quorum.yaml
+  - alert: StoreGap
+    expr: quorum_store_gaps > 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
+      description: Log entries are missing on the disk of this node.
+      over: '{{ stripPort $labels.instance }}: datastore log gap alert cleared'
+      runbook_url: /runbooks/StoreGap
+      summary: '{{ stripPort $labels.instance }}: datastore log has a gap, dqlite may not start again. Do not restart this node'
+
+  # IdentityBroken, from rules/source/optional/quorum.yaml
+  - alert: IdentityBroken
+    expr: quorum_identity_ok == 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      action: Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its old address back.
+      description: The cluster files on this node do not match its address or its membership.
+      over: '{{ stripPort $labels.instance }}: node identity alert cleared'
+      runbook_url: /runbooks/IdentityBroken
+      summary: |-
+        {{ stripPort $labels.instance }}: {{ if eq $labels.check "address_local" }}its cluster address is not on this host, it may not start again. Restore the address
+        {{- else if eq $labels.check "address_resolvable" }}its cluster name has no IP address, other nodes cannot reach it. Check DNS
+        {{- else if eq $labels.check "in_table" }}not in the leader's member list. Run gjallarhorn-exporter explain quorum
+        {{- else }}member list is out of date. Run gjallarhorn-exporter explain quorum{{ end }}
+
+  # AioExhausted, from rules/source/optional/quorum.yaml
+  - alert: AioExhausted
+    expr: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
+      description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
+      over: '{{ stripPort $labels.instance }}: async I/O limit alert cleared'
+      runbook_url: /runbooks/AioExhausted
+      summary: '{{ stripPort $labels.instance }}: {{ $value }} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
+
+  # DqliteCpuHigh, from rules/source/optional/quorum.yaml
+  - alert: DqliteCpuHigh
+    expr: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= 90
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: 'On {{ stripPort $labels.instance }}: `iostat -x 5 3` and `free -m`. Then check the cluster: `gjallarhorn-exporter explain quorum`.'
+      description: The datastore is permanently busy. Its voters answer late, which leads to leader elections.
+      over: '{{ stripPort $labels.instance }}: dqlite CPU alert cleared'
+      runbook_url: /runbooks/DqliteCpuHigh
+      summary: '{{ stripPort $labels.instance }}: dqlite uses {{ $value }} % of a CPU core, the Kubernetes API is slow. Check disk and swap'
