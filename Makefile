@@ -4,7 +4,7 @@
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
 
-run: ## the whole chain on this machine, in the foreground (INCIDENT=1 plays an incident)
+run: ## the whole chain on this machine, in the foreground (HOUSE=1 shows a recorded house, INCIDENT=1 an incident in it)
 	@scripts/run.sh
 
 demo: ## the same with a real pool in a virtual machine: a disk is pulled and put back

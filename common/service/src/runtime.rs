@@ -7,6 +7,13 @@ use crate::failure::{Failure, FailureKind};
 /// The number of threads for `spawn_blocking`.
 const BLOCKING_THREADS: usize = 4;
 
+/// Keeps transparent huge pages from this process and its children. The kernel would give 2 MiB to
+/// each thread whose stack happens to be aligned. Call it before the first thread starts.
+pub fn refuse_huge_pages() {
+    // If that is not allowed, the process only needs more memory.
+    let _ = nix::sys::prctl::set_thp_disable(true);
+}
+
 /// Runs `future` on a new single-threaded event loop. Does not wait for threads that hang when it
 /// ends; they end when `main` returns.
 ///

@@ -129,8 +129,9 @@ def create(folder: Path, machine: Machine, number: int) -> None:
         # With the files of MicroK8s in /var, the quorum role would look for dqlite.
         shutil.copytree(NODE, root, symlinks=True, ignore=shutil.ignore_patterns("var"), dirs_exist_ok=True)
         write(root / "proc/sys/kernel/arch", "aarch64\n")
-    # The role host measures a file system with a system call, so each machine shows the one that has this folder.
-    device = root.stat().st_dev
+    # The role host measures a file system with a system call, so each machine shows a real one. The user's disk may be full.
+    (root / "rootfs").symlink_to("/dev/shm")
+    device = (root / "rootfs").stat().st_dev
     partition = f"/dev/{machine.disk}p2"
     files = {
         "proc/1/mountinfo": f"22 1 {os.major(device)}:{os.minor(device)} / / rw,relatime - ext4 {partition} rw",

@@ -128,6 +128,8 @@ fn a_lost_disk_stays_open(ruler: fn(&Place<'_>) -> Result<Vec<Running>>) -> Resu
         "`check` complains"
     );
 
+    // The recording has no host, and `check` must know that these alerts are loaded.
+    ensure!(check.log().contains("no data from odin for HostDiskFull"));
     let wall = http::get(&router.url("/wall"))?.text();
 
     exporter.terminate(TIMEOUT)?;

@@ -94,7 +94,7 @@ impl Group {
 
 impl Loaded {
     pub(super) async fn ask(api: &Api) -> Result<Loaded> {
-        let response = api.get("/api/v1/rules?type=record").await?;
+        let response = api.get("/api/v1/rules?exclude_alerts=true").await?;
         ensure!(
             response.status == 200,
             "{} answers with status {}",

@@ -13,6 +13,7 @@ use crate::serve::settings::Loader;
 /// Serves until the process is told to stop.
 #[must_use]
 pub fn run(options: &Options) -> ExitCode {
+    runtime::refuse_huge_pages();
     log::init(
         options.log_level.unwrap_or(log::Level::INFO),
         options.log_format,

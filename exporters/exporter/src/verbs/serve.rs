@@ -27,6 +27,7 @@ const ABOUT: About = About {
 };
 
 pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> {
+    runtime::refuse_huge_pages();
     // The port is opened first: if it is in use, no child process must have been started.
     let listeners = listeners(options)?;
     let web_config = WebConfig::find(options.web_config.as_deref())?;

@@ -145,6 +145,10 @@ impl Service {
         }
     }
 
+    pub(crate) fn pid(&self) -> u32 {
+        self.child.id()
+    }
+
     /// Values that change whenever a process or a thread is started: the threads, the children, and
     /// the page faults of children that have ended (`cminflt` in proc_pid_stat(5)).
     pub(crate) fn started(&self) -> (usize, String, String) {

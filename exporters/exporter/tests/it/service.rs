@@ -30,6 +30,15 @@ fn sigterm_ends_it_and_frees_the_port() {
 }
 
 #[test]
+fn the_service_gets_no_huge_pages() {
+    let state = state();
+    let service = Service::start(&bare(&state));
+    service.page();
+    let status = fs::read_to_string(format!("/proc/{}/status", service.pid())).expect("a status");
+    assert!(status.contains("THP_enabled:\t0"), "{status}");
+}
+
+#[test]
 fn commands_read_the_pools_beside_a_service_with_the_same_state_folder() {
     let state = state();
     let root = concat!(
