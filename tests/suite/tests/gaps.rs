@@ -94,10 +94,13 @@ impl Rules {
         let alert = own
             .find(|rule| rule["alert"].is_string())
             .context("no such severity")?;
-        let wait = alert["for"]
+        let lasted = alert["expr"]
             .as_str()
-            .or_else(|| Some(alert["expr"].as_str()?.rsplit_once(">=")?.1));
-        let wait = wait.unwrap_or("0").trim();
+            .and_then(|expr| expr.split_once(":lasted"));
+        let wait = match lasted.and_then(|(_, rest)| rest.split_once(">=")) {
+            Some((_, seconds)) => seconds.trim().parse()?,
+            None => promtool::seconds(alert["for"].as_str().unwrap_or("0s"))?,
+        };
         let names_it = |rule: &&Value| {
             let mut words = rule["expr"].as_str().unwrap_or_default().split(['"', '|']);
             rule["labels"]["alert_state"] == "removed" && words.any(|word| word == case.alert)
@@ -113,7 +116,7 @@ impl Rules {
             .iter_mut()
             .for_each(|rule| rule["expr"] = "vector(1)".into());
         Ok(Self {
-            wait: wait.parse().or_else(|_| promtool::seconds(wait))?,
+            wait,
             tells_removal: rules.iter().any(names_it),
             groups: vec![
                 json!({"name": group["name"], "rules": rules}),

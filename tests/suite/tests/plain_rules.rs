@@ -141,7 +141,7 @@ fn a_lost_disk_stays_open(ruler: fn(&Place<'_>) -> Result<Vec<Running>>) -> Resu
         "it has ended"
     );
     // By now the router would have missed the Watchdog.
-    let is_down = |message: &Message| message.everything().contains("ExporterDown");
+    let is_down = |message: &Message| message.content().contains("exporter is not responding");
     let down = phone.wait_for_message("the stopped exporter", TIMEOUT, is_down);
     down.with_context(logs)?;
     for message in phone.messages() {

@@ -30,7 +30,7 @@ const WITHOUT_RULES: Duration = Duration::from_secs(3 * 60);
 const BEFORE_RULES: Duration = Duration::from_secs(7 * 60);
 
 /// What to do if the Watchdog alert does not fire.
-const LOAD_RULES: &str = "Run `gjallarhorn-router check`. vmalert needs the plain rules. With the operator, they \
+const LOAD_RULES: &str = "Run `gjallarhorn-router check`. vmalert needs the plain rules. With the operator, the rules \
                           need the label of its `ruleSelector`: `monitoring.labels` in the chart";
 
 /// `silent_for` is `None` if the expected Watchdog alert has never arrived.
