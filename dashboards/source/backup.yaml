@@ -83,7 +83,8 @@ rows:
       - kind: stat
         title: Claims and datasets
         about: How many of those that need a backup have a copy that was read in the last 35 days, and was intact.
-        steps: [text]
+        size: [24, 3]
+        steps: [blue]
         ask:
           - {expr: "sum(backup_data_read_back_timestamp_seconds{@host} > bool time() - 35 * 86400)", legend: Read back in 35 days}
           - {expr: "sum(backup_data_read_back_timestamp_seconds{@host} <= bool time() - 35 * 86400)", legend: Not read back}

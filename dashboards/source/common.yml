@@ -1,52 +1,63 @@
 # What all dashboards share. `@name(first; second)` in an expression stands for a term, with its arguments as %1 and %2.
+# A term called `name(first)` takes the place of `name` for that first argument.
 terms:
   # What is not known. %1 is a pattern of roles, and %2 the beginning of the names of their sources.
 
   active: gjallarhorn_role_active{@host,role=~"%1"} == 1 and on (job, instance) up == 1
+  # The same without the selection, for what is matched with a selected series.
+  running: gjallarhorn_role_active{role=~"%1"} == 1 and on (job, instance) up == 1
   # Exporters that had the role within a day and are down or no longer scraped, unless another job has taken their place. One that
   # has been down for longer may have any role.
   down: >-
     last_over_time(gjallarhorn_role_expected{@host,role=~"%1"}[1d]) == 1
     unless on (job, instance) up == 1
-    unless on (instance, role) @active(%1)
+    unless on (instance, role) @running(.*)
     or up{@host,job=~".*gjallarhorn-exporter.*"} == 0
-    unless on (job, instance) last_over_time(gjallarhorn_build_info{@host}[1d])
+    unless on (job, instance) last_over_time(gjallarhorn_build_info[1d])
   role_missing: gjallarhorn_role_expected{@host,role=~"%1"} == 1 and gjallarhorn_role_active == 0
   # Sources that need not be there, as in the alerts SourceStale and BackupUnreadable: what a model does not have, the Pi's device
   # for root if the other one can be read, and a disk that is only plugged in for its backups.
   optional: >-
     gjallarhorn_source_state{role!~"zfs|backup",state=~"absent|unsupported"} == 1
     unless ignoring (state) gjallarhorn_source_last_success_timestamp_seconds
-    or gjallarhorn_source_state{role="backup",state="absent"} == 1
+  optional(pi): >-
+    @optional
+    or gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+    and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+  optional(backup): >-
+    gjallarhorn_source_state{role="backup",state="absent"} == 1
     and on (job, instance, item) (
       gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
       or label_join(group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "", "target")
     )
     or gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"} == 1
-    or gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
-    and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+  optional(.*): &any "@optional(pi) or @optional(backup)"
+  optional($role): *any
   # Sources whose last reading failed, or that have missed three readings and five minutes.
-  unread: >-
+  failing: >-
     (
-      gjallarhorn_source_up{@host,role=~"%1",source=~"%2.*"} == 0
-      or time() - gjallarhorn_source_last_success_timestamp_seconds{@host,role=~"%1",source=~"%2.*"}
+      gjallarhorn_source_up{source=~"%2.*"} == 0
+      or time() - gjallarhorn_source_last_success_timestamp_seconds{source=~"%2.*"}
       > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_up)
     )
-    unless ignoring (state) @optional
-    and on (job, instance, role) gjallarhorn_role_expected == 1
+    and on (job, instance, role) gjallarhorn_role_expected{@host,role=~"%1"} == 1
+  unread: "@failing(%1; %2) unless ignoring (state) @optional(%1)"
+  unread(zfs): "@failing(zfs; %2)"
   gaps: "@down(%1) or @role_missing(%1) or @unread(%1; %2)"
   # The same for other programs: the targets that are down in the jobs that had the metric %1 within a day.
   silent: up{@host} == 0 and on (job) last_over_time(%1[1d])
   # The series of the selector %1, and those of the last day from hosts on which the roles %2 do not read all their sources now.
   known: >-
     %1 or last_over_time(%1[1d])
-    unless on (instance) (@active(%2) unless on (job, instance, role) gjallarhorn_source_up == 0)
+    unless on (instance) (@running(%2) unless on (job, instance, role) gjallarhorn_source_up == 0)
     or last_over_time(%1[1d]) and on (job, instance) up == 0
   # If a target fails while Prometheus restarts, its last samples count as current for five minutes. These are the series of the
   # selector %1 for which no target that is up has one with the same labels %2.
   left_over: "%1 unless on (%2) @scraped(%1)"
+  unanswered: "%1 and on (job, instance) up == 0"
   scraped: "%1 and on (job, instance) up == 1"
-  responds: up{job=~".*gjallarhorn-exporter.*|.*node.*"} or 0 * group by (job, instance) (@down(.*))
+  scrapes: up{job=~".*gjallarhorn-exporter.*|.*node.*"}
+  responds: "@scrapes or 0 * group by (job, instance) (@down(.*))"
   others_down: 3 * group by (instance, what) (label_join(%1 == 0, "what", "", "job"))
 
   # The series %1 without those of nodes that are a cluster of their own.
@@ -90,15 +101,24 @@ terms:
     or on (instance)
     (node_memory_MemAvailable_bytes + clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or node_memory_MemAvailable_bytes)
     / @scraped(node_memory_MemTotal_bytes)
-  # The least free part of a file system: of the series that end in %1 and %2.
+  # The free part of each file system: of the series that end in %1 and %2.
   disk_free: >-
-    min by (instance) (
+    min by (instance, mountpoint) (
       @scraped(host_filesystem_%1) / host_filesystem_%2
       or on (instance) @scraped(node_filesystem_%1{mountpoint="/"}) / (node_filesystem_%2 > 0)
     )
-  traffic: >-
-    sum by (instance) (rate(host_network_%1_bytes_total[10m]))
-    or sum by (instance) (rate(node_network_%2_bytes_total{device=~"en.*|eth.*|wl.*"}[10m]))
+
+  # Hosts, from the host role alone.
+
+  cpu: >-
+    sum by (instance) (rate(host_cpu_seconds_total{@,mode=~"%1"}[%2])) / sum by (instance) (rate(host_cpu_seconds_total{@}[%2]))
+  load: max by (instance) (host_load{@} / host_cpus)
+  memory_used: max by (instance) (1 - host_memory_usable_bytes{@} / host_memory_size_bytes)
+  space_used: max by (instance, mountpoint) (1 - host_filesystem_avail_bytes{@} / host_filesystem_size_bytes)
+  inodes_used: max by (instance, mountpoint) (1 - host_filesystem_files_free{@} / host_filesystem_files)
+  # By the mount point, because a disk may have another device after a reboot.
+  space_left: min by (instance, mountpoint) (host_filesystem_avail_bytes{@} %1)
+  grown: "@space_left(offset %1) - @space_left"
 
   # Pools and backups. %1 is `@` or `@host`.
 
@@ -113,10 +133,16 @@ terms:
       or 1 + 0 * zfs_pool_removed_timestamp_seconds{%1} and zfs_pool_imported == 0
       or 4 + (zfs_pool_imported{%1} == 0) unless zfs_pool_removed_timestamp_seconds
     )
-  # Also the pools that lack the metric %2.
-  pool_gaps: "@gaps(zfs) or zfs_pool_expected{%1} == 1 unless on (instance, pool) %2 unless zfs_pool_removed_timestamp_seconds"
+  # -2 is a pool that was built without redundancy, such as one USB disk. That is no fault.
+  can_lose: >-
+    min by (instance, pool) (
+      (zfs_pool_redundancy_remaining{%1} == 0 and zfs_pool_redundancy_designed == 0) - 2 or zfs_pool_redundancy_remaining{%1}
+    )
+  # The pools that lack the metric %2.
+  pool_lacks: zfs_pool_expected{%1} == 1 unless on (instance, pool) %2 unless zfs_pool_removed_timestamp_seconds
+  pool_gaps: "@gaps(zfs) or @pool_lacks(%1; %2)"
   # As in the alert ZfsPoolFillingUp: the least free space of a day, and by how much it fell on each of the last four.
-  least_free: min by (instance, pool) (min_over_time(zfs_pool_available_bytes{@}[1d] %1))
+  least_free: min by (instance, pool) (min_over_time(zfs_pool_available_bytes[1d] %1))
   growth: >-
     label_replace(@least_free(offset 1d) - @least_free, "day", "0", "", "")
     or label_replace(@least_free(offset 2d) - @least_free(offset 1d), "day", "1", "", "")
@@ -135,6 +161,10 @@ terms:
       and on (job, instance) up == 1
       unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}
     ))
+  # The same without their names.
+  leaves: >-
+    (zfs_disk_info{@} or zfs_vdev_info{@,disk!=""}) and on (job, instance) up == 1
+    unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}
   largest: topk(10, max by (instance, dataset) (zfs_dataset_own_bytes{@} and on (job, instance) up == 1))
   # Per second, of the series %1 by the labels %2.
   disk_rate: sum by (%2) (rate(%1[10m]))
@@ -148,6 +178,7 @@ terms:
   almost_empty: >-
     backup_last_attempt_timestamp_seconds{%1} > backup_last_success_timestamp_seconds
     and ignoring (result) backup_last_result{result=~"ok|warning"} == 1
+  # In a column of states, 0.5 is "no data".
   backup_state: >-
     max by (instance, target, item) (
       11 + 0 * backup_last_success_timestamp_seconds{%1} and on (instance, target) (backup_damaged == 1 or backup_unreadable_snapshots > 0)
@@ -165,7 +196,7 @@ terms:
         label_join(@unread(backup), "target", "", "item") or backup_source_incomplete == 1
       )
     )
-    or on (instance, target) NaN * group by (instance, target) (
+    or on (instance, target) 0.5 * group by (instance, target) (
       backup_target_info{%1} unless on (instance, target) backup_last_success_timestamp_seconds
     )
 

@@ -61,7 +61,9 @@ rows:
                 )
               ))
             legend: Disks failing
-            gaps: "@pool_gaps(@host; zfs_pool_damaged_leaves) or @gaps(house; ext4) or @gaps(smart) or @silent(smartctl_device_smart_status)"
+            gaps: >-
+              @down(zfs|smart|house) or @role_missing(zfs|smart|house) or @unread(zfs|smart) or @unread(house; ext4)
+              or @pool_lacks(@host; zfs_pool_damaged_leaves) or @silent(smartctl_device_smart_status)
           - expr: count(@overdue(@host)) or 0 * count(backup_deadline_timestamp_seconds)
             legend: Backups overdue
             gaps: "@backup_gaps(@host)"
@@ -89,55 +91,59 @@ rows:
       - kind: table
         title: Hosts
         about: >-
-          Whether its exporters respond, and what the alerts about hosts see. Space and inodes are those of the fullest disk. ZFS' cache
-          counts as free memory. Of node_exporter's sensors, only those with a limit count.
-        size: [24, 7]
+          Whether its exporters respond, and what the alerts about hosts see. A grey "responds" means that the rules or the role host do not
+          say whether it is healthy. ZFS' cache counts as free memory. Of node_exporter's sensors, only those with a limit count.
+        size: [24, 9]
         by: [instance]
+        rows: "@responds"
         ask:
           - expr: >-
-              max by (instance) (@responds) == 0
-              or @at_fault(HostDiskFull)
-              or 1.5 * @at_fault(HostDiskMissing)
-              or 2 * @at_fault(HostDiskReadOnly)
-              or 3 * @at_fault(HostDiskFilling|HostInodesLow)
+              9 + (max by (instance) (@responds) == 0)
+              or 8 * @at_fault(HostDiskFull)
+              or 7 * @at_fault(HostDiskMissing)
+              or 6 * @at_fault(HostDiskReadOnly)
+              or 5 * @at_fault(HostDiskFilling|HostInodesLow)
               or 4 * @at_fault(HostMemoryLow|HostOutOfMemory)
-              or 5 * @at_fault(HostTooHot|PiTooHot)
-              or 6 + min by (instance) (@responds)
-          - {expr: "@disk_free(avail_bytes; size_bytes)"}
+              or 3 * @at_fault(HostTooHot|PiTooHot)
+              or 2 + (min by (instance) (@responds) == 0)
+              or 0 * group by (instance) (@scrapes) and on () @proven unless on (instance) @unread(host)
+              or group by (instance) (@scrapes)
+          - {expr: "bottomk by (instance) (1, @disk_free(avail_bytes; size_bytes))"}
           - {expr: "min by (instance) (@memory_free)"}
-          - {expr: "@disk_free(files_free; files)"}
+          - {expr: "min by (instance) (@disk_free(files_free; files))"}
           - {expr: "max by (instance) (@scraped(host_load) or @scraped(node_load5))"}
           - expr: >-
               max by (instance) (
                 @scraped(node_hwmon_temp_celsius) and (node_hwmon_temp_crit_celsius > 40) < 130 or @scraped(rpi_temperature_celsius)
+                or @scraped(host_cpu_temperature_celsius)
               )
           - {expr: "min by (instance) (@scraped(host_boot_age_seconds) or on (instance) time() - @scraped(node_boot_time_seconds))"}
         columns:
           - of: A
             as: State
             words:
-              {0: no answer red, 1: disk full red, "1.5": disk gone orange, 2: read-only orange, 3: disk low orange, 4: RAM low orange, 5: too hot orange,
-               6: partly up orange, 7: up green}
+              {0: up green, 1: responds grey, 2: partly up orange, 3: too hot orange, 4: RAM low orange, 5: disk low orange,
+               6: read-only orange, 7: disk gone orange, 8: disk full red, 9: no answer red}
           - {of: instance, as: Host}
-          - {of: B, as: Disk free, unit: percentunit}
+          - {of: mountpoint, as: Fullest disk, fits: 16}
+          - {of: B, as: Free there, unit: percentunit}
           - {of: C, as: RAM free, unit: percentunit}
           - {of: D, as: Inodes free, unit: percentunit}
           - {of: E, as: Load}
           - {of: F, as: Hottest, unit: celsius}
           - {of: G, as: Up for, unit: s}
       - kind: lines
-        title: Load
-        about: Processes that run or wait for a CPU or a disk, as an average of five minutes. Compare it with the number of CPUs.
+        title: Space used
+        about: Of each file system. The dashboard of the hosts has how fast it grows, and the CPU, disks and network.
         size: [12, 7]
-        ask: [{expr: "max by (instance) (host_load or node_load5)", legend: "{{instance}}"}]
+        unit: percentunit
+        ask: [{expr: "1 - @disk_free(avail_bytes; size_bytes)", legend: "{{instance}} {{mountpoint}}"}]
       - kind: lines
-        title: Network traffic
-        about: Of all network cards of a host, as an average of ten minutes.
+        title: Memory used
+        about: What programs cannot get any more. ZFS' cache counts as free.
         size: [12, 7]
-        unit: Bps
-        ask:
-          - {expr: "@traffic(received; receive)", legend: "{{instance}} in"}
-          - {expr: "@traffic(sent; transmit)", legend: "{{instance}} out"}
+        unit: percentunit
+        ask: [{expr: "1 - min by (instance) (@memory_free)", legend: "{{instance}}"}]
 
   - row: Data
     panels:
@@ -150,7 +156,7 @@ rows:
         known: zfs_pool_expected
         ask:
           - {expr: "@pool_state(@host)"}
-          - {expr: "min by (instance, pool) (zfs_pool_redundancy_remaining)"}
+          - {expr: "@can_lose(@host)"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes)"}
         columns:
           - of: A
@@ -159,7 +165,7 @@ rows:
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
-          - {of: B, as: Can lose, steps: [red, green 1]}
+          - {of: B, as: Can lose, steps: [red, green 1], words: {"-2": 0 as built blue}}
       - kind: table
         title: Backups
         about: When the next good backup must be there, and how old the last one is.

@@ -81,15 +81,6 @@ rows:
           - {of: instance, as: Host}
           - {of: device, as: Device, fits: 12}
           - {of: file, as: File, fits: 20}
-      - kind: lines
-        title: Used
-        about: Swapped memory is memory that Kubernetes does not count.
-        unit: bytes
-        ask: [{expr: "sum by (instance) (node_conformity_swap_used_bytes{@})", legend: "{{instance}}"}]
-      - kind: lines
-        title: Turned on
-        about: From no device to at least one.
-        ask: [{expr: "increase(node_conformity_swap_activations_total{@}[$__rate_interval])", legend: "{{instance}}"}]
 
   - row: Names
     panels:

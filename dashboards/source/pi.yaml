@@ -129,38 +129,20 @@ rows:
       - kind: lines
         title: Everything else
         about: I/O chip of a Pi 5, disks.
+        size: [24, 7]
         unit: celsius
         ask: [{expr: 'rpi_temperature_celsius{@,sensor!~"soc|soc_kernel"}', legend: "{{instance}} {{sensor}}"}]
-      - kind: bars
-        title: Degrees below the limit at which it slows down
-        about: Below 0 it does.
-        size: [12, 8]
-        unit: celsius
-        steps: [red, orange 0, green 10]
-        by: [instance]
-        known: "rpi_board_info{@}"
-        ask:
-          - expr: >-
-              max by (instance) (rpi_temperature_limit_celsius{@,limit="throttle_start"})
-              - on (instance) max by (instance) (rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
-            legend: "{{instance}}"
 
   - row: Clock
     panels:
       - kind: lines
         title: Asked for and measured
         about: Linux believes in what it asked for. Where the lines part, the firmware slows the board down.
+        size: [24, 8]
         unit: hertz
         ask:
           - {expr: 'rpi_clock_requested_hertz{@,clock="arm"}', legend: "{{instance}} asked"}
           - {expr: 'rpi_clock_measured_hertz{@,clock="arm"}', legend: "{{instance}} measured"}
-      - kind: lines
-        title: Measured, as a share of the highest
-        about: A board at rest is low on purpose; a busy one should be at 100 %.
-        unit: percentunit
-        ask:
-          - expr: 'rpi_clock_measured_hertz{@,clock="arm"} / rpi_clock_max_hertz{@,clock="arm"}'
-            legend: "{{instance}}"
 
   - row: Supply
     panels:
@@ -214,28 +196,6 @@ rows:
       - kind: timeline
         title: Stands still
         about: Driven, and no turn for a minute.
-        size: [12, 7]
+        size: [24, 5]
         words: {0: turns green, 1: not spinning red}
         ask: [{expr: "rpi_fan_stalled{@}", legend: "{{instance}} {{fan}}"}]
-      - kind: bars
-        title: Step of cooling
-        about: Of the steps that the device has.
-        size: [12, 7]
-        unit: percentunit
-        steps: [blue]
-        ask: [{expr: "rpi_cooling_state{@} / rpi_cooling_state_max{@}", legend: "{{instance}} {{device}}"}]
-
-  - row: Who looks
-    panels:
-      - kind: lines
-        title: Looks a second
-        about: One is meant. Less means that events between scrapes may be missed.
-        ask: [{expr: "rate(rpi_sampler_samples_total{@}[$__rate_interval])", legend: "{{instance}}"}]
-      - kind: table
-        title: Firmware device
-        about: Which device answers, if any.
-        size: [12, 8]
-        ask: [{expr: "rpi_firmware_device{@} == 1"}]
-        columns:
-          - {of: instance, as: Host}
-          - {of: device, as: Device}

@@ -94,20 +94,12 @@ rows:
       - kind: matrix
         title: Who reaches whom
         about: One line for each exporter. A line that differs is a way that is closed.
-        size: [14, 7]
+        size: [24, 7]
         words: {0: "NO red", 1: "yes green"}
         by: [instance, node]
         known: "quorum_peer_up{@}"
         ask: [{expr: "max by (instance, node) (quorum_peer_up{@})"}]
         matrix: [instance, node]
-      - kind: table
-        title: Whose list is believed
-        about: The leader's is best; a file says what was true some time ago.
-        size: [10, 7]
-        ask: [{expr: "max by (instance, source) (quorum_view_authority{@} == 1)"}]
-        columns:
-          - {of: instance, as: Host}
-          - {of: source, as: List of}
 
   - row: Kubernetes
     panels:
@@ -172,14 +164,6 @@ rows:
         about: Added up poll by poll, so that an election between two scrapes counts.
         unit: percentunit
         ask: [{expr: "max by (cluster) (rate(quorum_leaderless_seconds_total{@}[$__rate_interval]))", legend: "{{cluster}}"}]
-      - kind: lines
-        title: Members that answer, by role
-        about: A cluster with three voters wants standbys beside them.
-        ask: [{expr: "max by (cluster, role) (quorum_members_online{@})", legend: "{{cluster}} {{role}}"}]
-      - kind: lines
-        title: Standbys that are missing
-        about: Above 0 a dead voter may find nobody to take its place.
-        ask: [{expr: "max by (cluster) (quorum_standby_shortage{@})", legend: "{{cluster}}"}]
 
   - row: Log and disk
     panels:
@@ -190,14 +174,6 @@ rows:
         ask:
           - expr: "max by (cluster) (quorum_raft_last_index{@}) - on (cluster) group_right quorum_raft_last_index{@}"
             legend: "{{cluster}} {{instance}}"
-      - kind: lines
-        title: Entries a second
-        about: A running Kubernetes writes every ten seconds; a line at 0 is a store that takes nothing.
-        ask: [{expr: "clamp_min(deriv(quorum_raft_last_index{@}[$__rate_interval]), 0)", legend: "{{cluster}} {{instance}}"}]
-      - kind: lines
-        title: Term
-        about: Rises with every election, also those between two scrapes.
-        ask: [{expr: "quorum_raft_term{@}", legend: "{{cluster}} {{instance}}"}]
       - kind: lines
         title: Room left
         about: Without room a voter answers on and stores nothing.

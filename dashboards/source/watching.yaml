@@ -56,8 +56,7 @@ rows:
         ask:
           - expr: >-
               max by (instance, role, source, item) (
-                3 + 0 * @unread($role) and gjallarhorn_source_up == 0
-                or 2 + 0 * @unread($role)
+                3 + 0 * @unread($role) - gjallarhorn_source_up
                 or 1 - gjallarhorn_source_up{@}
               )
           - {expr: "max by (instance, role, source, item, state) (gjallarhorn_source_state{@} == 1)"}
@@ -80,24 +79,10 @@ rows:
         size: [24, 8]
         words: {0: "NO red", 1: "ok green"}
         ask:
-          - {expr: "min by (instance) (gjallarhorn_source_up{@} unless ignoring (state) @optional)", legend: "{{instance}}"}
+          - {expr: "min by (instance) (gjallarhorn_source_up{@} unless ignoring (state) @optional(.*))", legend: "{{instance}}"}
           - expr: >-
               gjallarhorn_source_up{@} and min_over_time(gjallarhorn_source_up{@}[$__range] @ end()) == 0
-              unless ignoring (state) @optional
-            legend: "{{instance}} {{role}} {{source}} {{item}}"
-      - kind: lines
-        title: Age of the data
-        about: A line that climbs is a source that gives nothing any more.
-        unit: s
-        ask:
-          - expr: "time() - gjallarhorn_source_last_success_timestamp_seconds{@}"
-            legend: "{{instance}} {{role}} {{source}} {{item}}"
-      - kind: lines
-        title: Time it takes to read
-        about: The last attempt that came to an end.
-        unit: s
-        ask:
-          - expr: "gjallarhorn_source_duration_seconds{@}"
+              unless ignoring (state) @optional(.*)
             legend: "{{instance}} {{role}} {{source}} {{item}}"
       - kind: lines
         title: Failed attempts
@@ -105,7 +90,7 @@ rows:
         ask:
           - expr: >-
               sum by (instance, role) (
-                increase(gjallarhorn_source_errors_total{@}[$__rate_interval]) unless on (instance, role, source, item) @optional
+                increase(gjallarhorn_source_errors_total{@}[$__rate_interval]) unless on (instance, role, source, item) @optional(.*)
               )
             legend: "{{instance}} {{role}}"
       - kind: lines
@@ -113,16 +98,10 @@ rows:
         about: How long a call into the kernel has not returned.
         unit: s
         ask: [{expr: "gjallarhorn_source_blocked_seconds{@}", legend: "{{instance}} {{role}} {{source}}"}]
-      - kind: lines
-        title: Left out
-        about: Samples that were left out, and things in a layout that this version does not know. Both should be 0.
-        ask:
-          - {expr: "gjallarhorn_series_dropped{@}", legend: "{{instance}} {{role}} dropped"}
-          - {expr: "gjallarhorn_unknown_layout{@}", legend: "{{instance}} {{role}} {{source}} unknown"}
       - kind: table
         title: Versions
         about: What runs where.
-        size: [12, 8]
+        size: [24, 8]
         ask: [{expr: "gjallarhorn_build_info{@host}"}]
         columns:
           - {of: job, as: Job}

@@ -28,15 +28,15 @@ rows:
         known: "zfs_pool_expected{@}"
         ask:
           - {expr: "@pool_state(@)"}
-          - {expr: "min by (instance, pool) (zfs_pool_redundancy_remaining{@})"}
+          - {expr: "@can_lose(@)"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@})"}
           - expr: >-
               (
                 clamp_max(ceil(@least_free / quantile by (instance, pool) (1 / 3, @growth)), 365)
-                and count by (instance, pool) (@growth > 0) == 4
+                and @least_free < (@least_free(offset 1d) < (@least_free(offset 2d) < (@least_free(offset 3d) < @least_free(offset 4d))))
                 or 366 + 0 * @least_free(offset 4d)
               )
-              and on (instance, pool) zfs_pool_available_bytes
+              and on (instance, pool) zfs_pool_available_bytes{@}
           - {expr: "floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)"}
         columns:
           - of: A
@@ -44,7 +44,7 @@ rows:
             words: &states {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: B, as: Can lose, steps: [red, green 1]}
+          - {of: B, as: Can lose, steps: [red, green 1], words: {"-2": 0 as built blue}}
           - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
           - {of: D, as: Full in, unit: "suffix: days", steps: [orange, green 30], words: {365: over a year green, 366: no trend text}}
           - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12, steps: [green, orange 32, red 35]}
@@ -78,6 +78,7 @@ rows:
           10 minutes. SLOW is three times slower than its neighbours for 10 minutes. FAILING and the temperature need the timer for SMART.
         size: [24, 10]
         by: [instance, pool, vdev]
+        rows: "@leaves or @known(zfs_pool_expected{@}; zfs)"
         ask:
           - expr: >-
               max by (instance, pool, vdev) (
@@ -85,24 +86,25 @@ rows:
                 or group without () (min_over_time(zfs_vdev_slowdown_ratio{@}[10m]) >= 3 and zfs_vdev_slowdown_ratio offset 10m >= 3)
                 or 2 * (zfs_vdev_state{@,state="degraded"} == 1)
                 or 3 * (zfs_vdev_state{@,state="offline"} == 1)
-                or 4 * @disks * on (instance, serial) group_left () max by (instance, serial) (smart_disk_failing == 1)
+                or 4 * zfs_disk_info{@} and on (instance, serial) smart_disk_failing == 1
                 or 5 * (zfs_vdev_state{@,state!~"online|degraded|offline"} == 1)
               )
               * on (instance, pool, vdev) group_left (bay, serial) @disks
-              or on (instance, pool) NaN * group by (instance, pool) (@known(zfs_pool_expected{@}; zfs))
+              or on (instance, pool) 0.5 * group by (instance, pool) (@known(zfs_pool_expected{@}; zfs))
           - expr: >-
               sum by (instance, pool, vdev) (round(increase(zfs_vdev_errors_total{@,type=~"read|write|checksum"}[24h])))
-              and on (instance, pool, vdev) @disks
+              and on (instance, pool, vdev) @leaves
           - expr: >-
               (
                 @disk_rate(zfs_vdev_io_duration_seconds_sum{@}; instance, pool, vdev)
                 / clamp_min(@disk_rate(zfs_vdev_io_duration_seconds_count{@}; instance, pool, vdev), 0.000001)
               )
-              and on (instance, pool, vdev) @disks
+              and on (instance, pool, vdev) @leaves
           - expr: >-
               max by (instance, pool, vdev) (
-                @disks * on (instance, serial) group_left () max by (instance, serial) (smart_disk_temperature_celsius)
+                zfs_disk_info{@} * on (instance, serial) group_left () max by (instance, serial) (smart_disk_temperature_celsius)
               )
+              and on (instance, pool, vdev) @leaves
         columns:
           - of: A
             as: State
@@ -249,20 +251,6 @@ rows:
         about: What can still be written, without parity.
         unit: bytes
         ask: [{expr: "zfs_pool_available_bytes{@}", legend: "{{instance}} {{pool}}"}]
-      - kind: lines
-        title: Fragmentation of the free space
-        about: High and full together is slow; high alone is nothing.
-        unit: percentunit
-        ask: [{expr: "zfs_pool_fragmentation_ratio{@}", legend: "{{instance}} {{pool}}"}]
-      - kind: bars
-        title: Used, by vdev
-        about: A vdev that is much fuller than the others takes fewer writes.
-        size: [12, 8]
-        unit: percentunit
-        steps: [green, orange 0.9, red 0.95]
-        ask:
-          - expr: "@scraped(zfs_vdev_allocated_bytes{@}) / zfs_vdev_size_bytes{@}"
-            legend: "{{instance}} {{pool}} {{vdev}}"
       - kind: lines
         title: Size of the ARC
         about: The memory that ZFS uses as its cache.

@@ -6,6 +6,8 @@ mod answered;
 mod house;
 mod installed;
 mod shown;
+mod trend;
+mod upgrade;
 mod wall;
 
 use std::path::PathBuf;
@@ -13,7 +15,7 @@ use std::path::PathBuf;
 use anyhow::Result;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
-use gjallarhorn_suite::dashboards::{checks, file, layout};
+use gjallarhorn_suite::dashboards::{checks, file, layout, queries};
 use gjallarhorn_suite::tree;
 use serde_json::Value;
 
@@ -68,6 +70,21 @@ fn the_files_fit_into_config_maps() -> Result<()> {
         escaped.iter().all(|size| *size < 250 << 10) && all < 1000 << 10,
         "{all} in all, escaped: {escaped:?}"
     );
+    Ok(())
+}
+
+/// The longest has the twelve states of a backup.
+#[test]
+fn every_query_can_be_read_in_the_editor() -> Result<()> {
+    for query in generated()?.iter().flat_map(queries::panels) {
+        let widest = query.raw.lines().map(str::len).max();
+        assert!(
+            query.raw.len() <= 4000 && widest <= Some(240),
+            "{}: {}",
+            query.place,
+            query.raw
+        );
+    }
     Ok(())
 }
 

@@ -9,6 +9,10 @@ pub const NO_DATA: &str = "no data";
 /// Its colour. Grafana has no name for a grey that can be read in both themes.
 pub const GREY: &str = "#808080";
 
+/// The code of "no data" in a table's column of states. Prometheus would sort NaN behind the green
+/// rows, and this is between green (0 or 1) and all other states.
+pub(super) const UNKNOWN: &str = "0.5";
+
 /// The text and the colour in `TEXT COLOUR`.
 pub(super) fn split(word: &str) -> (&str, &str) {
     let (text, colour) = word.rsplit_once(' ').unwrap_or((word, "text"));

@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 
 use super::source::{Dashboard, Panel};
 use super::terms::Common;
-use super::{missing, panel};
+use super::{missing, panel, promql};
 
 /// Columns of a page.
-const PAGE: u8 = 24;
+pub(super) const PAGE: u8 = 24;
 
 /// The JSON of a dashboard.
 ///
@@ -44,7 +44,7 @@ fn requires() -> Value {
     json!([
         {"type": "grafana", "id": "grafana", "name": "Grafana", "version": "9.3.0"},
         {"type": "datasource", "id": "prometheus", "name": "Prometheus", "version": "1.0.0"},
-        panel("bargauge"), panel("stat"), panel("state-timeline"), panel("table"), panel("timeseries"),
+        panel("stat"), panel("state-timeline"), panel("table"), panel("timeseries"),
     ])
 }
 
@@ -108,7 +108,11 @@ fn panels(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
 
 fn expressions(dashboard: &Dashboard, panel: &Panel, common: &Common) -> Result<Vec<String>> {
     let complete = missing::expressions(panel, panel.role.as_ref().unwrap_or(&dashboard.role))?;
-    let expand = |text: &String| common.expand(text, &dashboard.variables);
+    let expand = |text: &String| {
+        Ok(promql::laid_out(
+            &common.expand(text, &dashboard.variables)?,
+        ))
+    };
     complete.iter().map(expand).collect()
 }
 

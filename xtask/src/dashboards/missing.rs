@@ -1,14 +1,16 @@
 //! Completes the queries of a panel, so that missing data is never green and never just left out.
 //!
 //! Whatever is not known gets the value NaN, which [`super::colours`] shows as a grey "no data".
+//! A table's column of states has the code `UNKNOWN` instead.
 //! The terms are those of `dashboards/source/common.yml`.
 
 use std::collections::BTreeMap;
 
 use anyhow::{Result, ensure};
 
-use super::colours::{self, NO_DATA};
-use super::source::{Ask, Kind, Panel};
+use super::colours::{self, NO_DATA, UNKNOWN};
+use super::promql::operand;
+use super::source::{Ask, Column, Kind, Panel};
 
 /// One expression for each query of the panel, which shows the roles `role`.
 pub(super) fn expressions(panel: &Panel, role: &str) -> Result<Vec<String>> {
@@ -18,7 +20,7 @@ pub(super) fn expressions(panel: &Panel, role: &str) -> Result<Vec<String>> {
     );
     match panel.kind {
         Kind::Lines | Kind::Timeline => Ok(panel.ask.iter().map(|ask| ask.expr.clone()).collect()),
-        Kind::Stat | Kind::Bars | Kind::Matrix => Ok(panel
+        Kind::Stat | Kind::Matrix => Ok(panel
             .ask
             .iter()
             .map(|ask| tiles(panel, ask, role))
@@ -34,7 +36,7 @@ fn gaps(ask: &Ask, role: &str) -> String {
 /// A tile for each thing, or one number about all of them. That is only green if there is no gap.
 fn tiles(panel: &Panel, ask: &Ask, role: &str) -> String {
     if panel.kind == Kind::Matrix || ask.legend.contains("{{") {
-        return with_known(panel, &current(panel, &ask.expr), role);
+        return with_known(panel, &current(panel, &ask.expr), role, "NaN");
     }
     let own = !ask.steps.is_empty() || !ask.words.is_empty();
     let green = if own {
@@ -42,33 +44,35 @@ fn tiles(panel: &Panel, ask: &Ask, role: &str) -> String {
     } else {
         Green::of(&panel.steps, &panel.words)
     };
-    let expr = &ask.expr;
-    let unless = green.map(|green| {
-        format!(
-            " unless ({} and on () ({}))",
-            green.filter(expr),
-            gaps(ask, role)
-        )
-    });
-    format!(
-        "({expr}){} or on () vector(NaN)",
-        unless.unwrap_or_default()
-    )
+    let shown = green.map_or_else(
+        || ask.expr.clone(),
+        |green| green.only_without(&ask.expr, &gaps(ask, role)),
+    );
+    format!("{shown} or on () vector(NaN)")
 }
 
 /// Leaves out the things whose exporters are all down.
 fn current(panel: &Panel, expr: &str) -> String {
+    let Some(selector) = &panel.known else {
+        return expr.to_owned();
+    };
     let by = panel.by.join(", ");
-    let without = |selector| format!("({expr}) unless on ({by}) @left_over({selector}; {by})");
-    panel
-        .known
-        .as_ref()
-        .map_or_else(|| expr.to_owned(), without)
+    // A thing of one host has one exporter, which makes the query shorter.
+    let left_over = if panel.by.iter().any(|label| label == "instance") {
+        let metric = selector.split('{').next().unwrap_or_default();
+        format!("@unanswered({metric})")
+    } else {
+        format!("@left_over({selector}; {by})")
+    };
+    format!("{} unless on ({by}) {left_over}", operand(expr))
 }
 
-/// Adds the things that have no value.
-fn with_known(panel: &Panel, expr: &str, role: &str) -> String {
-    known(panel, role).map_or_else(|| expr.to_owned(), |known| filled(panel, expr, &known))
+/// Adds the things that have no value, with the value `code`.
+fn with_known(panel: &Panel, expr: &str, role: &str, code: &str) -> String {
+    known(panel, role).map_or_else(
+        || expr.to_owned(),
+        |known| filled(panel, expr, &known, code),
+    )
 }
 
 fn known(panel: &Panel, role: &str) -> Option<String> {
@@ -78,10 +82,21 @@ fn known(panel: &Panel, role: &str) -> Option<String> {
         .map(|selector| format!("@known({selector}; {role})"))
 }
 
-/// `expr`, and NaN for each other of `rows`.
-fn filled(panel: &Panel, expr: &str, rows: &str) -> String {
+/// `expr`, and `code` for each other of `rows`.
+fn filled(panel: &Panel, expr: &str, rows: &str, code: &str) -> String {
     let by = panel.by.join(", ");
-    format!("({expr}) or on ({by}) NaN * group by ({by}) ({rows})")
+    format!("{expr} or on ({by}) {code} * group by ({by}) ({rows})")
+}
+
+/// The first column of a table, if it has the values of the first query.
+fn verdict(panel: &Panel) -> Option<&Column> {
+    let first = panel.columns.first();
+    first.filter(|column| column.query() == Some(0))
+}
+
+/// That column, if its values are codes of states, of which one is green.
+pub(super) fn states(panel: &Panel) -> Option<&Column> {
+    verdict(panel).filter(|column| Green::of(&[], &column.words).is_some())
 }
 
 /// The first query has all rows. The others are filled up, because Grafana leaves out the column of
@@ -94,25 +109,25 @@ fn table(panel: &Panel, role: &str) -> Result<Vec<String>> {
     let Some((first, others)) = panel.ask.split_first() else {
         return Ok(Vec::new());
     };
-    let values = current(panel, &first.expr);
+    let code = states(panel).map_or("NaN", |_| UNKNOWN);
     let rows = match &panel.list {
         Some(label) => list(first, label, role),
-        None => with_known(panel, &values, role),
+        None => with_known(panel, &current(panel, &first.expr), role, code),
     };
-    let verdict = panel
-        .columns
-        .first()
-        .filter(|column| column.query() == Some(0));
-    let green = verdict.and_then(|column| Green::of(&column.steps, &column.words));
-    let sorted = green.map_or_else(|| rows.clone(), |green| green.last(&rows, &values));
-    let rows = known(panel, role).unwrap_or(rows);
-    Ok(std::iter::once(sorted)
-        .chain(
-            others
-                .iter()
-                .map(|ask| filled(panel, &current(panel, &ask.expr), &rows)),
-        )
-        .collect())
+    let green = verdict(panel).and_then(|column| Green::of(&column.steps, &column.words));
+    let sorted = green.map_or_else(|| rows.clone(), |green| green.last(&rows));
+    let all = known(panel, role).or(panel.rows.clone()).unwrap_or(rows);
+    let mut queries = vec![sorted];
+    for ask in others {
+        // Grafana gives the first column another name if no other query has a result, so the
+        // second has every row. For the rest, the things that report now are enough.
+        let rows = match &panel.known {
+            Some(selector) if queries.len() > 1 => selector,
+            _ => &all,
+        };
+        queries.push(filled(panel, &current(panel, &ask.expr), rows, "NaN"));
+    }
+    Ok(queries)
 }
 
 /// The findings, then the hosts with a gap; or else "none", if any host reports.
@@ -125,7 +140,7 @@ fn list(ask: &Ask, label: &str, role: &str) -> String {
         NO_DATA,
     );
     format!(
-        "({}) or {unknown} or on () {}",
+        "{} or {unknown} or on () {}",
         ask.expr,
         row(format!("group(@active({role}))"), "none")
     )
@@ -133,40 +148,49 @@ fn list(ask: &Ask, label: &str, role: &str) -> String {
 
 /// The values that are shown in green. They are the lowest or the highest.
 struct Green {
-    comparison: String,
-    is_lowest: bool,
+    /// With `limit`, the comparison that only the other values pass.
+    others: &'static str,
+    limit: String,
 }
 
 impl Green {
     fn of(steps: &[String], words: &BTreeMap<String, String>) -> Option<Self> {
         let steps: Vec<_> = steps.iter().map(|text| colours::step(text)).collect();
-        let (comparison, is_lowest) = match steps.as_slice() {
-            [("green", _), (_, Some(next)), ..] => (format!("< {next}"), true),
-            [.., ("green", Some(from))] => (format!(">= {from}"), false),
+        let (others, limit) = match steps.as_slice() {
+            [("green", _), (_, Some(next)), ..] => (">=", next.to_string()),
+            [.., ("green", Some(from))] => ("<", from.to_string()),
             _ => {
                 let (value, _) = words
                     .iter()
                     .find(|(_, word)| colours::split(word).1 == "green")?;
-                (format!("== {value}"), words.keys().next() == Some(value))
+                let is_lowest = words.keys().next() == Some(value);
+                (if is_lowest { ">" } else { "<" }, value.clone())
             }
         };
-        Some(Self {
-            comparison,
-            is_lowest,
-        })
+        Some(Self { others, limit })
     }
 
-    fn filter(&self, expr: &str) -> String {
-        format!("({expr}) {}", self.comparison)
+    fn is_lowest(&self) -> bool {
+        self.others != "<"
     }
 
-    /// `rows` with the worst first, then those without data, then the green ones. Prometheus sorts
-    /// NaN to the end.
-    fn last(&self, rows: &str, expr: &str) -> String {
-        let sort = if self.is_lowest { "sort_desc" } else { "sort" };
+    /// `expr`, unless it is green and there are `gaps`. Without any, every value passes the limit.
+    fn only_without(&self, expr: &str, gaps: &str) -> String {
+        let Self { others, limit } = self;
+        let none = if self.is_lowest() { "-Inf" } else { "+Inf" };
         format!(
-            "{sort}(({rows}) unless {}) or {sort}({expr})",
-            self.filter(expr)
+            "{} {others} on () ({limit} * group({gaps}) or vector({none}))",
+            operand(expr)
         )
+    }
+
+    /// `rows` with the worst first.
+    fn last(&self, rows: &str) -> String {
+        let sort = if self.is_lowest() {
+            "sort_desc"
+        } else {
+            "sort"
+        };
+        format!("{sort}({rows})")
     }
 }

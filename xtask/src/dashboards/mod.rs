@@ -4,13 +4,15 @@
 //!   they share.
 //! - [`grafana`]: the JSON of a dashboard. [`panel`]: the JSON of a panel, with `table` and
 //!   [`colours`].
-//! - `missing`: what a panel shows when data is missing. [`file`]: the JSON as text.
+//! - `missing`: what a panel shows when data is missing. `promql`: the text of a query. [`file`]:
+//!   the JSON as text.
 
 pub mod colours;
 pub mod file;
 pub mod grafana;
 mod missing;
 pub mod panel;
+mod promql;
 pub mod source;
 mod table;
 pub mod terms;

@@ -26,7 +26,6 @@ pub fn datasource() -> Value {
 pub fn size(kind: Kind) -> (u8, u8) {
     match kind {
         Kind::Stat => (16, 4),
-        Kind::Bars => (8, 7),
         Kind::Lines => (12, 8),
         Kind::Timeline | Kind::Table => (24, 8),
         Kind::Matrix => (12, 8),
@@ -60,7 +59,6 @@ pub fn render(panel: &Panel, id: u32, place: &Value, expressions: &[String]) -> 
 fn kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Stat => "stat",
-        Kind::Bars => "bargauge",
         Kind::Lines => "timeseries",
         Kind::Timeline => "state-timeline",
         Kind::Table | Kind::Matrix => "table",
@@ -94,21 +92,8 @@ fn defaults(panel: &Panel) -> Value {
     } else {
         colours::of_numbers(&panel.words, NO_DATA)
     };
-    let mut defaults = json!({"color": colour(panel.kind), "custom": custom(panel), "mappings": mappings,
-        "noValue": NO_DATA, "thresholds": colours::thresholds(&panel.steps), "unit": panel.unit});
-    if panel.kind == Kind::Bars && panel.unit == "percentunit" {
-        defaults["min"] = json!(0);
-        defaults["max"] = json!(1);
-    }
-    if let (Kind::Bars, [ask]) = (panel.kind, panel.ask.as_slice()) {
-        // Without a name of its own, a single bar has none.
-        defaults["displayName"] = json!(
-            ask.legend
-                .replace("{{", "${__field.labels.")
-                .replace("}}", "}")
-        );
-    }
-    defaults
+    json!({"color": colour(panel.kind), "custom": custom(panel), "mappings": mappings,
+        "noValue": NO_DATA, "thresholds": colours::thresholds(&panel.steps), "unit": panel.unit})
 }
 
 fn colour(kind: Kind) -> Value {
@@ -116,7 +101,7 @@ fn colour(kind: Kind) -> Value {
         Kind::Lines => json!({"mode": "palette-classic"}),
         // With thresholds, a timeline replaces its values by them and ignores the mappings.
         Kind::Timeline => json!({"mode": "fixed", "fixedColor": colours::GREY}),
-        Kind::Stat | Kind::Bars | Kind::Table | Kind::Matrix => json!({"mode": "thresholds"}),
+        Kind::Stat | Kind::Table | Kind::Matrix => json!({"mode": "thresholds"}),
     }
 }
 
@@ -138,7 +123,7 @@ fn custom(panel: &Panel) -> Value {
         }
         Kind::Timeline => json!({"fillOpacity": 80, "lineWidth": 0, "spanNulls": false}),
         Kind::Table | Kind::Matrix => table::custom(panel),
-        Kind::Stat | Kind::Bars => json!({}),
+        Kind::Stat => json!({}),
     }
 }
 
@@ -182,13 +167,10 @@ fn options(panel: &Panel) -> Value {
             json!({"text": sizes, "colorMode": colour, "graphMode": "none", "justifyMode": "auto", "orientation": "auto",
             "reduceOptions": now, "textMode": text, "wideLayout": true})
         }
-        Kind::Bars => {
-            json!({"displayMode": "basic", "orientation": "horizontal", "reduceOptions": now, "showUnfilled": true,
-            "text": {"titleSize": 13, "valueSize": 18}})
-        }
         Kind::Lines => {
-            json!({"legend": {"calcs": ["min", "max"], "displayMode": "table", "placement": "bottom",
-            "showLegend": true}, "tooltip": {"mode": "multi", "sort": "desc"}})
+            // As a table, the legend has room for only three names.
+            json!({"legend": {"calcs": [], "displayMode": "list", "placement": "bottom", "showLegend": true},
+            "tooltip": {"mode": "multi", "sort": "desc"}})
         }
         Kind::Timeline => {
             json!({"alignValue": "left", "legend": {"displayMode": "list", "placement": "bottom", "showLegend": true},

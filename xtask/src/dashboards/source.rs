@@ -64,8 +64,6 @@ pub struct Row {
 pub enum Kind {
     /// The current values as coloured numbers.
     Stat,
-    /// The current values as bars.
-    Bars,
     /// Lines over time.
     Lines,
     /// States over time.
@@ -107,6 +105,8 @@ pub struct Panel {
     /// A selector with a series for each row or tile. One that was there within a day stays, as "no
     /// data", while its source is silent.
     pub known: Option<String>,
+    /// For a table without `known`: an expression for its rows that is shorter than its first query.
+    pub rows: Option<String>,
     /// Makes a table a list of findings, with the verdict in this label. It has a row "no data" for
     /// each host with a gap, and a row "none" if there is neither a finding nor a gap.
     pub list: Option<String>,

@@ -2,7 +2,9 @@
 
 use serde_json::{Map, Value, json};
 
-use super::colours::{self, NO_DATA};
+use super::colours::{self, NO_DATA, UNKNOWN};
+use super::grafana::PAGE;
+use super::missing;
 use super::source::{Column, Kind, Panel};
 
 /// The characters of a label that fit, unless its column says otherwise.
@@ -13,6 +15,8 @@ const NUMBER: usize = 10;
 const LONG: usize = 20;
 /// In a table with more columns, numbers leave the room to the labels.
 const FEW: usize = 6;
+/// The same for a table that is as wide as the page.
+const FEW_ON_A_PAGE: usize = 9;
 
 /// The pixels for a text in a cell. Without a width, Grafana gives every column at least 150.
 fn pixels(characters: usize) -> usize {
@@ -88,11 +92,14 @@ fn column_override(panel: &Panel, column: &Column) -> Value {
             .or_insert_with(|| "none green".to_owned());
         words.insert(NO_DATA.to_owned(), format!("{NO_DATA} {}", colours::GREY));
     }
+    if missing::states(panel).is_some_and(|states| states.of == column.of) {
+        words.insert(UNKNOWN.to_owned(), format!("{NO_DATA} {}", colours::GREY));
+    }
     // The rows "none" and "no data" of a list have no numbers.
-    let missing = if panel.list.is_some() { "-" } else { NO_DATA };
+    let absent = if panel.list.is_some() { "-" } else { NO_DATA };
     let mut properties = vec![width(panel, column)];
     match column.query() {
-        Some(_) => properties.push(("mappings", colours::of_numbers(&words, missing))),
+        Some(_) => properties.push(("mappings", colours::of_numbers(&words, absent))),
         // An empty label is no missing value.
         None => properties.extend([
             ("mappings", colours::of_texts(&words)),
@@ -137,8 +144,9 @@ fn width(panel: &Panel, column: &Column) -> (&'static str, Value) {
             .columns
             .first()
             .is_some_and(|first| first.of == column.of);
-    let is_fixed =
-        is_verdict || longest > LONG || (column.query().is_some() && panel.columns.len() > FEW);
+    let (room, _) = panel.size.unwrap_or_else(|| super::panel::size(panel.kind));
+    let is_crowded = panel.columns.len() > if room < PAGE { FEW } else { FEW_ON_A_PAGE };
+    let is_fixed = is_verdict || longest > LONG || (column.query().is_some() && is_crowded);
     (
         if is_fixed {
             "custom.width"
@@ -161,7 +169,7 @@ pub(super) fn transformations(panel: &Panel) -> Vec<Value> {
             let join = (panel.ask.len() > 1).then(|| json!({"id": "merge", "options": {}}));
             join.into_iter().chain(select_columns(panel)).collect()
         }
-        Kind::Stat | Kind::Bars | Kind::Lines | Kind::Timeline => Vec::new(),
+        Kind::Stat | Kind::Lines | Kind::Timeline => Vec::new(),
     }
 }
 

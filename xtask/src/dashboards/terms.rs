@@ -4,7 +4,8 @@
 //! - `@` stands for the matchers of all variables, and `@host` for those of the host only:
 //!   `zfs_pool_state{@,state="online"}`.
 //! - `@name` or `@name(first; second)` stands for a term, in which `%1` and `%2` are the arguments.
-//!   A missing argument is empty.
+//!   A missing argument is empty. A term called `name(first)` takes the place of `name` for that
+//!   first argument.
 //! - `@` before a space is the modifier of PromQL.
 
 use std::collections::BTreeMap;
@@ -12,6 +13,7 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
+use super::promql;
 use super::source::{Dashboard, Panel, Variable};
 
 /// How deep terms may use other terms.
@@ -56,11 +58,8 @@ impl Common {
             .iter()
             .map(|variable| variable.label.as_str())
             .collect();
-        Ok(self
-            .replace(text, &labels, DEPTH)?
-            .split_whitespace()
-            .collect::<Vec<_>>()
-            .join(" "))
+        let text = self.replace(&promql::on_one_line(text), &labels, DEPTH)?;
+        Ok(promql::without_open_matchers(&text))
     }
 
     fn replace(&self, text: &str, labels: &[&str], depth: usize) -> Result<String> {
@@ -80,18 +79,17 @@ impl Common {
             ),
             (name, rest) => {
                 ensure!(depth > 0, "the term @{name} uses itself");
-                let term = self
-                    .terms
-                    .get(name)
-                    .with_context(|| format!("there is no term @{name}"))?;
                 let (arguments, rest) =
                     arguments(rest).with_context(|| format!("@{name}( has no end"))?;
-                let (first, second) = arguments.split_once("; ").unwrap_or((arguments, ""));
-                let term = term.replace("%1", first).replace("%2", second);
-                (
-                    format!("({})", self.replace(term.trim(), labels, depth - 1)?),
-                    rest,
-                )
+                let (first, second) = arguments.split_once(';').unwrap_or((arguments, ""));
+                let second = second.trim_start();
+                let special = self.terms.get(&format!("{name}({first})"));
+                let term = special
+                    .or(self.terms.get(name))
+                    .with_context(|| format!("there is no term @{name}"))?;
+                let term = promql::on_one_line(&term.replace("%1", first).replace("%2", second));
+                let term = self.replace(&term, labels, depth - 1)?;
+                (promql::between(before, &term, rest), rest)
             }
         };
         Ok(format!(
@@ -122,7 +120,7 @@ mod tests {
 
     fn expand(text: &str, count: usize) -> Result<String> {
         let common =
-            "{terms: {one: 'a{@host,b=\"%1\",c=\"%2\"}', two: '@one(%1) > 0', round: '@round'},
+            "{terms: {one: 'a{@host,b=\"%1\",c=\"%2\"}', two: '@one(%1; %2) > 0', two(y): d, round: '@round'},
             exporters: {kind: stat, title: t, about: a, ask: []}}";
         let variables = ["instance", "pool"].map(|label| Variable {
             label: label.to_owned(),
@@ -143,8 +141,8 @@ mod tests {
         );
         assert_eq!(expand("a{@}", 0)?, "a{job=~\"$job\"}");
         assert_eq!(
-            expand("@one(x; y)\n or @two(z)", 0)?,
-            "(a{job=~\".*\",b=\"x\",c=\"y\"}) or ((a{job=~\".*\",b=\"z\",c=\"\"}) > 0)"
+            expand("@one(x; y)\n or 2 * @two(z) or @two(y)", 0)?,
+            "a{b=\"x\",c=\"y\"} or 2 * (a{b=\"z\",c=\"\"} > 0) or d"
         );
         Ok(())
     }

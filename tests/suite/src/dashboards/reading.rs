@@ -54,15 +54,18 @@ impl Moment {
         list(&answer["data"], "result").iter().map(series).collect()
     }
 
-    /// Whether a query finds a number. NaN only stands for a missing one.
+    /// Whether a query finds a number. NaN only stands for a missing one, and so does 0.5 in a
+    /// query that fills in this code.
     ///
     /// # Errors
     /// As [`Moment::ask`].
     pub fn has_number(self, query: &str) -> Result<bool> {
-        Ok(self.ask(query)?.iter().any(|(_, value)| value != "NaN"))
+        let has_code = query.contains(") 0.5 * group by ");
+        let is_missing = |value: &str| value == "NaN" || (has_code && value == "0.5");
+        Ok(self.ask(query)?.iter().any(|(_, value)| !is_missing(value)))
     }
 
-    /// A line for each tile, bar and row of a dashboard, such as
+    /// A line for each tile and row of a dashboard, such as
     /// `Pools: DEGRADED <orange> | odin | tank`.
     ///
     /// # Errors
@@ -71,7 +74,7 @@ impl Moment {
         let mut all = Vec::new();
         for panel in list(dashboard, "panels") {
             let mut lines = match panel["type"].as_str() {
-                Some("stat" | "bargauge") => self.tiles(&panel)?,
+                Some("stat") => self.tiles(&panel)?,
                 Some("table") => self.table(&panel)?,
                 _ => continue,
             };

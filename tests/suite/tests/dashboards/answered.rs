@@ -65,6 +65,11 @@ const EXCUSED: &[(&str, &str, &str)] = &[
         "the same",
     ),
     (
+        "gjallarhorn-hosts",
+        " offset ",
+        "the growth needs a day of data; `trend` has eight",
+    ),
+    (
         "gjallarhorn-quorum",
         "quorum_raft_snapshot_timestamp_seconds",
         "dqlite writes its first snapshot after 512 entries, about three minutes after the test",
@@ -91,7 +96,7 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ),
     (
         "gjallarhorn-zfs",
-        "sort_desc((topk(10",
+        "zfs_dataset_own_bytes",
         "these recordings have no datasets; `shown` has some",
     ),
     (
@@ -130,10 +135,27 @@ const COUNTS: &[(&str, &str)] = &[
 ];
 const WAITED: &str = "some avg10=0.00 avg60=0.00 avg300=0.00 total=48213\nfull avg10=0.00 avg60=0.00 avg300=0.00 total=48213\n";
 
+/// What the role host reads, apart from its mounts.
+const PLAIN_HOST: &[(&str, &str)] = &[
+    ("proc/loadavg", "0.10 1.50 0.30 1/200 4000\n"),
+    ("proc/uptime", "350.25 1200.00\n"),
+    ("proc/sys/kernel/hostname", "plain\n"),
+    ("proc/meminfo", "MemTotal: 64 kB\nMemAvailable: 32 kB\n"),
+    ("proc/stat", "cpu  100 0 100 800 0 0 0 0 0 0\n"),
+    ("sys/devices/system/cpu/online", "0-3\n"),
+    ("sys/block/sda/device", ""),
+    ("sys/block/sda/stat", "9 1 4 7 9 1 6 7 0 2500 14\n"),
+    ("sys/class/hwmon/hwmon0/name", "k10temp\n"),
+    ("sys/class/hwmon/hwmon0/temp1_input", "41000\n"),
+    ("sys/class/net/eth0/statistics/rx_bytes", "7\n"),
+    ("sys/class/net/eth0/statistics/tx_bytes", "9\n"),
+];
+
 /// A Prometheus with everything that it scrapes. Everything ends when this is dropped.
 struct Scraped {
     machines: Vec<(Machine, Exporter)>,
     _trees: Vec<(TempDir, Exporter)>,
+    _plain: (TempDir, Exporter),
     _members: Vec<HostExporter>,
     _backups: (Photos, Exporter),
     _server: Server,
@@ -173,16 +195,20 @@ impl Scraped {
         (0..2).try_for_each(|_| photos.backup())?;
         let backups = photos.exporter()?;
         let server = Server::start()?;
+        let plain = plain_host()?;
         let others = [
+            (plain.1.port, "plain".to_owned()),
             (backups.port, "nas".to_owned()),
             (server.port, "server".to_owned()),
         ];
         let targets = ports.zip(names).chain(cluster_targets).chain(others);
         let world = World::behind(&targets.collect::<Vec<_>>(), Pace::Shipped)?;
         restart_throttling(&trees[HOT])?;
+        use_cpu(&world, &plain.0)?;
         Ok(Self {
             machines,
             _trees: trees,
+            _plain: plain,
             _members: members,
             _backups: (photos, backups),
             _server: server,
@@ -218,7 +244,7 @@ impl Scraped {
     /// The real exporters have sources that their machines lack, and those are no gaps. One
     /// exporter that stops is, and the rules remember its alert.
     fn check_gaps(&mut self) -> Result<()> {
-        for name in ["zfs", "pi", "node", "quorum", "backup"] {
+        for name in ["zfs", "pi", "node", "quorum", "backup", "hosts"] {
             self.wait_until_shown(
                 &format!("gjallarhorn-{name}"),
                 &["Exporters: fresh data <green> | all hosts"],
@@ -307,6 +333,30 @@ fn recorded_host(host: &str) -> Result<(TempDir, Exporter)> {
     let folder = temporary()?;
     let exporter = Exporter::start(&checkout().join("exporters/node/fixtures").join(host))?;
     Ok((folder, exporter))
+}
+
+/// An exporter on a host whose root is the file system of the temporary folder.
+fn plain_host() -> Result<(TempDir, Exporter)> {
+    let folder = temporary()?;
+    let device = Program::new("stat", "stat").args(["--printf=%Hd:%Ld"]);
+    let device = device.arg(folder.path()).run(TIMEOUT)?;
+    let mounts = format!("1 0 {device} / / rw - ext4 /dev/sda1 rw\n");
+    for (file, content) in [PLAIN_HOST, &[("proc/1/mountinfo", &mounts)]].concat() {
+        let path = folder.path().join(file);
+        std::fs::create_dir_all(path.parent().context("a file has a folder")?)?;
+        std::fs::write(path, content)?;
+    }
+    let exporter = Exporter::start(folder.path())?;
+    Ok((folder, exporter))
+}
+
+/// Lets time pass on the CPUs of that host, after Prometheus has their first counts.
+fn use_cpu(world: &World, folder: &TempDir) -> Result<()> {
+    until("the first counts of the CPUs", TIMEOUT, || {
+        world.prometheus.value("sum(host_cpu_seconds_total)").ok()?
+    })?;
+    let later = "cpu  200 0 200 1600 0 0 0 0 0 0\n";
+    Ok(std::fs::write(folder.path().join("proc/stat"), later)?)
 }
 
 fn questions() -> Result<Vec<Question>> {

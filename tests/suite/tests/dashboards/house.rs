@@ -36,6 +36,8 @@ const PAGES: &[(&str, &str, &str, &str)] = &[
     (EXPORTER, "odin", "zfs", ZFS),
     (EXPORTER, "odin", "house", "tests/suite/pages/house.prom"),
     (EXPORTER, "odin", "backup", ""),
+    (EXPORTER, "odin", "host", ""),
+    (EXPORTER, "nas", "host", ""),
     (EXPORTER, "nas", "zfs", ZFS),
     (EXPORTER, "nas", "backup", ""),
     (EXPORTER, "pi-1", "pi", "exporters/pi/golden/pi5.snap"),

@@ -70,13 +70,15 @@ const SITUATIONS: [(&str, &str, u64, &[&str]); 9] = [
 ];
 /// Graphs that must have a value: in which situation, a part of their query, and about which host.
 /// The window of a rate must hold two scrapes, and `le` may be `80.0`.
-const GRAPHS: [(&str, &str, &str); 4] = [
+const GRAPHS: [(&str, &str, &str); 6] = [
     ("healthy", "rate(rpi_throttle_active_seconds_total", "pi-1"),
     (
         "healthy",
         "rpi_soc_temperature_sampled_celsius_bucket",
         "pi-2",
     ),
+    ("healthy", "rate(host_cpu_seconds_total", "odin"),
+    ("healthy", "rate(host_disk_", "odin"),
     ("healthy", "node_zfs_arc_size", "odin"),
     ("unreadable", "min_over_time(gjallarhorn_source_up", "nas"),
 ];

@@ -12,7 +12,7 @@ use super::{File, Kind, Reader, network};
 use crate::terminal::print;
 
 /// Not below Grafana's own folder of dashboards, which another provider may read.
-const DASHBOARDS: &str = "/var/lib/gjallarhorn-dashboards";
+pub(super) const DASHBOARDS: &str = "/var/lib/gjallarhorn-dashboards";
 const NAME: &str = "gjallarhorn.yaml";
 const HEADER: &str = "# Written by `gjallarhorn-router setup`.\napiVersion: 1\n";
 

@@ -10,6 +10,7 @@ use gjallarhorn_service::bounded;
 use gjallarhorn_setup::disk;
 use gjallarhorn_setup::show;
 
+use super::grafana::DASHBOARDS;
 use super::reload::Services;
 use super::{File, Kind, QUESTION, Reader, Record, record_file, test_alert};
 use crate::alerts::FOLDER;
@@ -22,7 +23,14 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     let mut record = Record::load(&record_file)?;
     let mut files = record.undo(&staying(&record, config_file, config)?)?;
     files.push(test_alert::leftover()?);
-    files.extend(later_rules(&record)?);
+    let rules = ["house-", "optional-", ".gjallarhorn-alerts"];
+    files.extend(added_later(&record, FOLDER, &rules, Reader::Prometheus)?);
+    files.extend(added_later(
+        &record,
+        DASHBOARDS,
+        &["gjallarhorn-"],
+        Reader::Grafana,
+    )?);
     files.retain(File::is_needed);
     print(&show::changes(&files, false));
     if !show::is_agreed(flags.dry_run, flags.yes, || ask_yes(QUESTION, true))? {
@@ -51,20 +59,22 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     Ok(())
 }
 
-/// What `alerts apply` has added to the folder of rules, if `setup` has made that.
-fn later_rules(record: &Record) -> Result<Vec<File>> {
+/// What `alerts apply` or an upgrade has added to a folder, if `setup` has made that. The names of
+/// those files begin with one of `starts`.
+fn added_later(
+    record: &Record,
+    folder: &str,
+    starts: &[&str],
+    reader: Reader,
+) -> Result<Vec<File>> {
     let Some(folder) = record
         .folders
         .iter()
-        .find(|folder| *folder == Path::new(FOLDER))
+        .find(|made| *made == Path::new(folder))
     else {
         return Ok(Vec::new());
     };
-    let is_generated = |name: &String| {
-        ["house-", "optional-", ".gjallarhorn-alerts"]
-            .iter()
-            .any(|start| name.starts_with(start))
-    };
+    let is_generated = |name: &String| starts.iter().any(|start| name.starts_with(start));
     let paths = bounded::list(folder, 1000)
         .unwrap_or_default()
         .into_iter()
@@ -72,7 +82,7 @@ fn later_rules(record: &Record) -> Result<Vec<File>> {
         .map(|name| folder.join(name));
     let later = paths.filter(|path| record.files.iter().all(|entry| entry.path != *path));
     later
-        .map(|path| File::new(&path, Kind::Generated, Reader::Prometheus, "", None))
+        .map(|path| File::new(&path, Kind::Generated, reader, "", None))
         .collect()
 }
 

@@ -1,0 +1,153 @@
+title: "Gjallarhorn: hosts"
+uid: gjallarhorn-hosts
+about: Which host runs out of space, memory or CPU, since when, and how fast? All of it comes from the role host.
+role: host
+span: 24h
+variables:
+  - {label: instance, of: host_memory_size_bytes}
+
+rows:
+  - row: Now
+    panels:
+      - kind: stat
+        title: Problems
+        about: >-
+          A file system is gone if /etc/fstab lists it and it is not mounted, or if it gives I/O errors. Memory is low below 5 %. These
+          limits are fixed; the alerts have their own settings.
+        steps: [green, orange 1]
+        ask:
+          - expr: >-
+              count(host_filesystem_mounted{@} == 0 or host_filesystem_broken{@}) or 0 * count(host_root_filesystem_info{@})
+            legend: Disks gone
+            steps: [green, red 1]
+          - {expr: "sum(host_filesystem_became_readonly{@})", legend: Disks read-only, steps: [green, red 1]}
+          - {expr: "sum(@space_used > bool 0.9)", legend: Disks over 90 % full}
+          - {expr: "sum(@memory_used > bool 0.95)", legend: Hosts low on memory}
+      - kind: table
+        title: Hosts
+        about: >-
+          The CPU is the mean of ten minutes. Above a load of 1 per CPU, programs wait for a CPU or a disk. ZFS' cache counts as free memory.
+          A virtual machine has no temperature.
+        size: [24, 7]
+        by: [instance]
+        known: "host_memory_size_bytes{@}"
+        ask:
+          - {expr: "@cpu(user|system; 10m)"}
+          - {expr: "@load"}
+          - {expr: "@memory_used"}
+          - {expr: "max by (instance) (host_memory_size_bytes{@})"}
+          - {expr: "topk by (instance) (1, @space_used)"}
+          - {expr: "max by (instance) (host_cpu_temperature_celsius{@})"}
+          - {expr: "min by (instance) (host_boot_age_seconds{@})"}
+        columns:
+          - {of: instance, as: Host}
+          - {of: A, as: CPU, unit: percentunit}
+          - {of: C, as: RAM used, unit: percentunit}
+          - {of: D, as: RAM, unit: bytes}
+          - {of: mountpoint, as: Fullest disk, fits: 16}
+          - {of: E, as: Used there, unit: percentunit}
+          - {of: B, as: Load per CPU}
+          - {of: F, as: Temperature, unit: celsius}
+          - {of: G, as: Up for, unit: s}
+
+  - row: Space
+    panels:
+      - kind: table
+        title: File systems
+        about: >-
+          "In a day" and "In a week" are how much the data has grown. "Full in" continues the last week, or the last day until there is a
+          week of data. The pools of ZFS are on their own dashboard.
+        size: [24, 9]
+        by: [instance, mountpoint]
+        known: "host_filesystem_size_bytes{@}"
+        ask:
+          - expr: >-
+              max by (instance, mountpoint) (
+                6 * host_filesystem_broken{@}
+                or 5 + (host_filesystem_mounted{@} == 0)
+                or 4 * (host_filesystem_became_readonly{@} == 1)
+              )
+              or 3 + 0 * (@space_used > 0.99)
+              or 2 + 0 * (@space_used > 0.9)
+              or 1 + 0 * (@inodes_used > 0.9)
+              or 0 * @space_used
+          - {expr: "@space_used"}
+          - {expr: "@space_left"}
+          - {expr: "@grown(1d)"}
+          - {expr: "@grown(7d)"}
+          - {expr: "clamp_max(ceil(@space_left / clamp_min(@grown(7d) / 7 or @grown(1d), 1)), 365)"}
+          - {expr: "@inodes_used"}
+        columns:
+          - of: A
+            as: State
+            words: {0: ok green, 1: few inodes orange, 2: over 90 % orange, 3: full red, 4: read-only red, 5: unmounted red, 6: I/O errors red}
+          - {of: instance, as: Host}
+          - {of: mountpoint, as: Mounted at, fits: 16}
+          - {of: B, as: Used, unit: percentunit}
+          - {of: C, as: Free, unit: bytes}
+          - {of: D, as: In a day, unit: bytes}
+          - {of: E, as: In a week, unit: bytes}
+          - {of: F, as: Full in, unit: "suffix: days", words: {365: over a year text}}
+          - {of: G, as: Inodes used, unit: percentunit}
+      - kind: lines
+        title: Space used
+        about: What is reserved for root counts as used.
+        unit: percentunit
+        steps: [green, orange 0.9]
+        ask: [{expr: "@space_used", legend: "{{instance}} {{mountpoint}}"}]
+      - kind: lines
+        title: Growth in this time
+        about: How much more each file system holds than at its emptiest in this time. A line that rises shows what is filling up.
+        unit: bytes
+        ask:
+          - expr: max by (instance, mountpoint) (max_over_time(host_filesystem_avail_bytes{@}[$__range] @ end())) - @space_left
+            legend: "{{instance}} {{mountpoint}}"
+
+  - row: CPU and memory
+    panels:
+      - kind: lines
+        title: CPU used
+        about: Of all CPUs of a host together.
+        unit: percentunit
+        ask: [{expr: "@cpu(user|system; $__rate_interval)", legend: "{{instance}}"}]
+      - kind: lines
+        title: Memory used
+        about: What programs cannot get any more. ZFS' cache counts as free. A line that only rises is a program that leaks.
+        unit: percentunit
+        steps: [green, orange 0.95]
+        ask: [{expr: "@memory_used", legend: "{{instance}}"}]
+      - kind: lines
+        title: Load per CPU
+        about: Above 1, programs wait. If little CPU is used at that time, they wait for a disk.
+        steps: [green, orange 1]
+        ask: [{expr: "@load", legend: "{{instance}}"}]
+      - kind: lines
+        title: Temperature of the CPU
+        about: Its hottest sensor. A virtual machine has none.
+        unit: celsius
+        ask: [{expr: "max by (instance) (host_cpu_temperature_celsius{@})", legend: "{{instance}}"}]
+
+  - row: Disks and network
+    panels:
+      - kind: lines
+        title: Read and written
+        about: By each disk. Constant writing wears out an SD card.
+        unit: Bps
+        ask:
+          - {expr: "rate(host_disk_read_bytes_total{@}[$__rate_interval])", legend: "{{instance}} {{device}} read"}
+          - {expr: "rate(host_disk_written_bytes_total{@}[$__rate_interval])", legend: "{{instance}} {{device}} written"}
+      - kind: lines
+        title: Time that a disk is busy
+        about: Near 100 %, an SD card or a hard disk is at its limit. An SSD may still take more.
+        unit: percentunit
+        ask:
+          - expr: clamp_max(rate(host_disk_busy_seconds_total{@}[$__rate_interval]), 1)
+            legend: "{{instance}} {{device}}"
+      - kind: lines
+        title: Network traffic
+        about: Of each network card, in bits, as the speed of a link is given.
+        size: [24, 8]
+        unit: bps
+        ask:
+          - {expr: "8 * rate(host_network_received_bytes_total{@}[$__rate_interval])", legend: "{{instance}} {{device}} in"}
+          - {expr: "8 * rate(host_network_sent_bytes_total{@}[$__rate_interval])", legend: "{{instance}} {{device}} out"}
