@@ -1,13 +1,13 @@
 #!/bin/bash
 # bench.sh: measure the static programs beside other programs, and write docs/performance.md. Needs root and a quiet machine.
-# `make bench BENCHES='pi router'` runs only those. `criterion` is the benches of the pure crates, whose results are only printed.
+# `make bench BENCHES='pi router'` runs only those.
 # `stack` runs only if GJALLARHORN_STACK names a chart of kube-prometheus-stack.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 scripts/setup.sh build peers restic guest dqlite package bench
 cargo build --locked --workspace
 scripts/static-build.sh x86_64-unknown-linux-musl
-for bench in ${BENCHES:-size together zfs_datasets pi house all_roles backup read_back large_files quorum rules stack router lost_disk criterion}; do
+for bench in ${BENCHES:-size together zfs_datasets pi house all_roles backup read_back large_files quorum rules stack router lost_disk}; do
   say "== $bench"
-  if [ "$bench" = criterion ]; then cargo bench --locked -p gjallarhorn-benches; else python3 "benches/$bench.py"; fi
+  python3 "benches/$bench.py"
 done

@@ -79,10 +79,6 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         "gjallarhorn-xtask",
         &["gjallarhorn-engine", "gjallarhorn-rules"],
     ),
-    (
-        "gjallarhorn-benches",
-        &["gjallarhorn-engine", "gjallarhorn-metrics"],
-    ),
     ("gjallarhorn-rig", &[]),
     ("gjallarhorn-rig-firmware", &[]),
 ];
