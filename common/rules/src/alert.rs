@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::file::Rule;
 use crate::layout::{self, bracketed, indented};
 use crate::memory::{CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED, OPEN, VALUE, with_state};
+use crate::rule::Rule;
 use crate::source::{Alert, Group};
 use crate::template::Names;
 

@@ -10,8 +10,9 @@ use anyhow::{Context, Result};
 use sha2::{Digest as _, Sha256};
 
 use crate::catalogue::{Alert, Catalogue, Template};
-use crate::file::{File, Rule};
+use crate::file::File;
 use crate::memory::{CHECK, KEY, LASTED, OPEN, STATE, VALUE, with_state};
+use crate::rule::Rule;
 use crate::settings::{Case, SEVERITIES, Scope, Settings};
 use crate::source::Span;
 

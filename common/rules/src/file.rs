@@ -1,11 +1,10 @@
 //! A rule file in the format of Prometheus.
 
-use std::collections::BTreeMap;
-
 use anyhow::Result;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use crate::catalogue::Catalogue;
+use crate::rule::Rule;
 
 #[derive(Deserialize)]
 pub(crate) struct File {
@@ -42,21 +41,4 @@ impl File {
 pub(crate) struct Group {
     pub(crate) name: String,
     pub(crate) rules: Vec<Rule>,
-}
-
-/// A rule in the format of Prometheus.
-#[derive(Clone, Default, Deserialize, Serialize)]
-#[serde(default)]
-pub(crate) struct Rule {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) record: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) alert: Option<String>,
-    pub(crate) expr: String,
-    #[serde(rename = "for", skip_serializing_if = "Option::is_none")]
-    pub(crate) wait: Option<String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) labels: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) annotations: BTreeMap<String, String>,
 }

@@ -6,8 +6,9 @@ use anyhow::{Context, Result};
 
 use crate::catalogue::Catalogue;
 use crate::custom;
-use crate::file::{File, Group, Rule};
+use crate::file::{File, Group};
 use crate::memory::CHECK;
+use crate::rule::Rule;
 use crate::settings::Settings;
 use crate::source::TERM;
 

@@ -18,6 +18,7 @@ mod layout;
 mod memory;
 pub mod plain;
 mod removal;
+mod rule;
 pub mod settings;
 mod source;
 mod table;
@@ -30,8 +31,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 use catalogue::Catalogue;
-use file::{File, Group, Rule};
+use file::{File, Group};
 pub use memory::RECORDED;
+use rule::Rule;
 use settings::Settings;
 
 /// The folders of the rule files, in `rules` and in `rules/source`.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use anyhow::Result;
 use serde::Deserialize;
 
-use crate::file::Rule;
+use crate::rule::Rule;
 use crate::template::Names;
 
 pub(crate) const CHECK: &str = "gjallarhorn:check";

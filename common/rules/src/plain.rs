@@ -4,7 +4,8 @@ use anyhow::{Context, Result};
 
 use crate::catalogue::Catalogue;
 use crate::custom::{DEFAULT_SEVERITY, Variant};
-use crate::file::{File, Group, Rule};
+use crate::file::{File, Group};
+use crate::rule::Rule;
 use crate::settings::Settings;
 use crate::template::Names;
 use crate::{layout, source};

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, ensure};
 
 use crate::alert::{matched, own};
-use crate::file::Rule;
 use crate::layout;
 use crate::memory::{CHECK, CURRENT};
+use crate::rule::Rule;
 use crate::source::{Alert, Group};
 use crate::template::Names;
 

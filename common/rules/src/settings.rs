@@ -5,10 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalogue::Alert;
+pub use crate::source::SEVERITIES;
 use crate::source::Span;
 
-/// The severities that an alert can have.
-pub const SEVERITIES: [&str; 3] = ["critical", "warning", "info"];
 /// The most cases of one alert. Each has a copy of its condition.
 pub const MAX_CASES: usize = 100;
 

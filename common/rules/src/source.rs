@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+/// The severities that an alert can have.
+pub const SEVERITIES: [&str; 3] = ["critical", "warning", "info"];
 /// The start of the name of a recorded term.
 pub(crate) const TERM: &str = "gjallarhorn:term:";
 
