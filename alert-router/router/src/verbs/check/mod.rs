@@ -9,6 +9,7 @@ mod alertmanager;
 mod chain;
 mod files;
 mod finding;
+pub(super) mod for_setup;
 mod missing;
 mod partner;
 mod prometheus;
@@ -103,35 +104,6 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     } else {
         FAILED.into()
     }
-}
-
-/// Prints the mistakes in the Prometheus of a configuration, and returns how many there are.
-pub(super) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {
-    let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
-    let chain = Chain {
-        config,
-        credentials,
-        options: &Options::default(),
-        flags: &CheckOptions::default(),
-    };
-    let url = config.prometheus.as_deref().unwrap_or_default();
-    let findings = runtime::block_on(async { anyhow::Ok(chain.prometheus(url).await) })?;
-    let mut tally = Tally {
-        is_set_up: true,
-        ..Tally::default()
-    };
-    tally.say(
-        "prometheus",
-        findings
-            .into_iter()
-            .filter(|finding| finding.kind == finding::Kind::Mistake),
-    );
-    Ok(tally.failed)
-}
-
-/// Prints what is wrong with the services of this machine.
-pub(super) fn warn_of_services(config: &Config) {
-    Tally::default().say("services", services::look(config));
 }
 
 /// One line for each thing looked at.

@@ -12,9 +12,10 @@ use nix::unistd::Pid;
 use serde::de::DeserializeOwned;
 use url::Url;
 
-use super::{File, Reader, first_files, network, pair_secrets};
+use super::program::{PROMETHEUS, Program};
+use super::{File, Reader, first_files, network, pair_access};
 use crate::config::{Access, Config};
-use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, PROMETHEUS_UNITS, Unit, until};
+use crate::verbs::system::{CommandLine, Unit, until};
 
 /// What to read if this machine is not as `setup` needs it.
 pub(super) const BY_HAND: &str = "Run `setup` without hosts, and see \"By hand\" in docs/install.md (/usr/share/doc/gjallarhorn-router)";
@@ -22,38 +23,6 @@ pub(super) const BY_HAND: &str = "Run `setup` without hosts, and see \"By hand\"
 /// minute or two.
 const START: u64 = 180;
 const RELOAD: u64 = 60;
-
-/// What differs between the two.
-#[derive(Debug)]
-pub(super) struct Program {
-    pub(super) name: &'static str,
-    /// The names of its service, Debian's first.
-    pub(super) units: &'static [&'static str],
-    pub(super) package: &'static str,
-    pub(super) port: u16,
-    /// How its metrics, its file and its keys in `router.yaml` begin.
-    prefix: &'static str,
-    /// The command that checks its file.
-    check: &'static [&'static str],
-}
-
-pub(super) static PROMETHEUS: Program = Program {
-    name: "Prometheus",
-    units: PROMETHEUS_UNITS,
-    package: "prometheus",
-    port: 9090,
-    prefix: "prometheus",
-    check: &["promtool", "check", "config"],
-};
-
-pub(super) static ALERTMANAGER: Program = Program {
-    name: "Alertmanager",
-    units: ALERTMANAGER_UNITS,
-    package: "prometheus-alertmanager",
-    port: 9093,
-    prefix: "alertmanager",
-    check: &["amtool", "check-config"],
-};
 
 /// One of them.
 #[derive(Clone, Debug)]
@@ -204,7 +173,7 @@ impl Daemon {
     /// Whether it has no TLS, and no password but the one that `setup` gives a pair.
     pub(super) fn is_plain(&self) -> bool {
         let is_known =
-            self.access.secret_files().next().is_none() || pair_secrets::is_used(&self.access);
+            self.access.secret_files().next().is_none() || pair_access::is_used(&self.access);
         self.url.starts_with("http://") && is_known
     }
 

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::Result;
 use gjallarhorn_setup::disk;
 
-use super::daemon::{ALERTMANAGER, PROMETHEUS};
+use super::program::{ALERTMANAGER, PROMETHEUS};
 use crate::alerts::SETTINGS;
 
 const OF_PROMETHEUS: &str = "\

@@ -11,9 +11,12 @@ use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_setup::disk;
 
 use super::cluster::Other;
-use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
+use super::daemon::Daemon;
 use super::flags::{self, Change};
-use super::{File, Kind, Reader, Record, alertmanager, network, pair_secrets, ports, prometheus};
+use super::program::{ALERTMANAGER, PROMETHEUS};
+use super::{
+    File, Kind, Reader, Record, alertmanager, network, pair_access, pair_secrets, ports, prometheus,
+};
 use crate::config::Config;
 
 /// By this line a later run knows the servers that `setup` has installed.
@@ -93,7 +96,7 @@ pub(super) fn files(
     };
     let of_alertmanager = match &other {
         Some(other) => {
-            let has_password = pair_secrets::is_used(&config.alertmanager_access);
+            let has_password = pair_access::is_used(&config.alertmanager_access);
             [
                 open_api(alertmanager, own_alertmanager, has_password),
                 join(alertmanager, other)?,

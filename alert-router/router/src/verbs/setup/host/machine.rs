@@ -6,8 +6,9 @@ use std::path::Path;
 use anyhow::Result;
 use gjallarhorn_setup::disk;
 
-use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
+use super::daemon::Daemon;
 use super::hosts::{self, Host};
+use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::router_down::Direct;
 use super::targets::Targets;
 use super::{File, Reader, Record, network, record_file};

@@ -23,8 +23,10 @@ mod listen;
 mod machine;
 mod network;
 mod packages;
+mod pair_access;
 mod pair_secrets;
 mod ports;
+mod program;
 mod prometheus;
 mod reload;
 mod report;
@@ -48,13 +50,14 @@ use crate::alerts;
 use crate::config::Config;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::terminal::{ask_yes, print};
-use crate::verbs::check;
+use crate::verbs::check::for_setup::warn_of_services;
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::system::Unit;
-use daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
+use daemon::{BY_HAND, Daemon};
 use hosts::Host;
 pub(in crate::verbs) use machine::outdated;
 use packages::Missing;
+use program::{ALERTMANAGER, PROMETHEUS};
 use reload::Services;
 use router_down::Direct;
 use run::Run;
@@ -154,7 +157,7 @@ pub(super) fn set_up(
         .context("no file was changed")?;
     // Without hosts, the questions for targets follow, and restart a router that is out of date.
     if files.is_empty() && record.is_loaded && !flags.names_hosts() {
-        check::warn_of_services(&new);
+        warn_of_services(&new);
         return Ok(());
     }
     let is_applied = run.apply(&files, &mut record);

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 
-use super::daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
+use super::daemon::{BY_HAND, Daemon};
+use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{first_files, listen, network, ports};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};

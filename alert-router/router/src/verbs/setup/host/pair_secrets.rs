@@ -8,11 +8,9 @@ use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
 use sha2::{Digest as _, Sha256};
 
 use super::daemon::Daemon;
+use super::pair_access::USER;
 use super::{File, Reader};
-use crate::config::{Access, BasicAuth, Config};
 
-/// The user of Alertmanager's API. Its password is the token.
-pub(super) const USER: &str = "gjallarhorn-pair";
 /// The files beside the configuration of a server: its copy of the token, `--web.config.file` and
 /// `--cluster.tls-config`.
 pub(super) const TOKEN: &str = "gjallarhorn-token";
@@ -26,27 +24,6 @@ const BCRYPT_COST: u32 = 6;
 const PKCS8: [u8; 16] = [
     0x30, 0x2e, 2, 1, 0, 0x30, 5, 6, 3, 0x2b, 0x65, 0x70, 4, 0x22, 4, 0x20,
 ];
-
-/// What the router needs to ask both Alertmanagers.
-pub(super) fn access(config: &Config) -> Access {
-    let token = config.endpoint.bearer_token_files.first().cloned();
-    let basic_auth = token.map(|password_file| BasicAuth {
-        username: USER.into(),
-        password_file,
-    });
-    Access {
-        basic_auth,
-        ..Access::default()
-    }
-}
-
-/// Whether this is the result of [`access`].
-pub(super) fn is_used(access: &Access) -> bool {
-    access
-        .basic_auth
-        .as_ref()
-        .is_some_and(|user| user.username == USER)
-}
 
 /// The password for Prometheus, and its hash for Alertmanager.
 pub(super) fn passwords(

@@ -5,8 +5,9 @@ use std::net::TcpListener;
 
 use anyhow::{Result, bail};
 
-use super::daemon::{BY_HAND, PROMETHEUS, Program};
+use super::daemon::BY_HAND;
 use super::network;
+use super::program::{PROMETHEUS, Program};
 use crate::config::Access;
 use crate::terminal::print;
 use crate::verbs::system::{run, systemctl};

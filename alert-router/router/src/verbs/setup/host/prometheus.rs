@@ -11,7 +11,7 @@ use yaml_serde::Value;
 
 use super::daemon::Daemon;
 use super::targets::{ALERTMANAGERS, List, Targets};
-use super::{File, Kind, Reader, network, pair_secrets};
+use super::{File, Kind, Reader, network, pair_access, pair_secrets};
 use crate::alerts::{self, FOLDER};
 use crate::verbs::system::until;
 
@@ -305,7 +305,7 @@ impl<'a> Configuration<'a> {
         );
         let line = format!(
             "\nbasic_auth: {{username: {}, password_file: {file}}}",
-            pair_secrets::USER
+            pair_access::USER
         );
         if self.has_password {
             line

@@ -6,7 +6,8 @@ use std::path::Path;
 use anyhow::Result;
 use gjallarhorn_setup::apply::{self, Failed};
 
-use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS, Program};
+use super::daemon::Daemon;
+use super::program::{ALERTMANAGER, PROMETHEUS, Program};
 use super::{File, Reader};
 use crate::serve::reload::DEFAULT_FILE;
 use crate::terminal::print;

@@ -7,8 +7,9 @@ use gjallarhorn_service::config::Span;
 use gjallarhorn_service::secret::{Secret, environment};
 
 use super::cluster::Other;
-use super::daemon::{ALERTMANAGER, Daemon};
-use super::{File, Record, alertmanager, machine, network, pair_secrets};
+use super::daemon::Daemon;
+use super::program::ALERTMANAGER;
+use super::{File, Record, alertmanager, machine, network, pair_access};
 use crate::config::{Access, Config, Sender};
 use crate::names::DEFAULT_SENDER;
 use crate::pages::access::{is_open, is_reachable};
@@ -113,7 +114,7 @@ pub(super) fn connect(
         .alertmanagers
         .extend(other.map(|address| format!("http://{address}")));
     if Other::of(config).is_some() && config.alertmanager_access == Access::default() {
-        config.alertmanager_access = pair_secrets::access(config);
+        config.alertmanager_access = pair_access::access(config);
     }
     Ok(())
 }

@@ -9,22 +9,26 @@ use gjallarhorn_service::http::WebConfig;
 use gjallarhorn_setup::{apply, plan, show};
 
 use super::cluster::Other;
-use super::daemon::{ALERTMANAGER, BY_HAND, Daemon};
+use super::daemon::{BY_HAND, Daemon};
 use super::hosts::Host;
+use super::program::ALERTMANAGER;
 use super::reload::Services;
 use super::router_down::Direct;
 use super::targets::Targets;
 use super::test_alert::{self, Test};
 use super::{File, Reader};
 use super::{QUESTION, Record, record_file};
-use super::{alertmanager, boot, grafana, listen, pair_secrets, prometheus, report, router};
+use super::{
+    alertmanager, boot, grafana, listen, pair_access, pair_secrets, prometheus, report, router,
+};
 use crate::config::Config;
 use crate::targets::setup::Setup;
 use crate::terminal::{ask_yes, print};
+use crate::verbs::check::for_setup::{mistakes_of_prometheus, warn_of_services};
 use crate::verbs::cli::{Options, SetupOptions};
+use crate::verbs::local;
 use crate::verbs::setup::{files, questions, service};
 use crate::verbs::system::{self, Unit};
-use crate::verbs::{check, local};
 
 const REMOVED: &str = "\
 Its open alerts end as \"removed\" within ten minutes. If one stays, this lists and closes it: sudo gjallarhorn-router close
@@ -84,7 +88,7 @@ impl Run<'_> {
             .remove
             .iter()
             .try_for_each(|host| targets.remove(host))?;
-        if pair_secrets::is_used(&self.new.alertmanager_access) {
+        if pair_access::is_used(&self.new.alertmanager_access) {
             targets.use_password();
             let partner = other
                 .as_ref()
@@ -283,9 +287,9 @@ impl Run<'_> {
         let mistakes = if standby.is_some() {
             0
         } else {
-            check::mistakes_of_prometheus(self.new)?
+            mistakes_of_prometheus(self.new)?
         };
-        check::warn_of_services(self.new);
+        warn_of_services(self.new);
         if !self.flags.yes
             && !self.new.discord.is_empty()
             && !ask_yes("Did your phone ring?", true).unwrap_or(true)

@@ -10,8 +10,9 @@ use gjallarhorn_setup::yaml::{self, quoted};
 use serde::Deserialize;
 
 use super::cluster::Other;
-use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
+use super::daemon::Daemon;
 use super::hosts::{self, Host};
+use super::program::{ALERTMANAGER, PROMETHEUS};
 use super::{File, Kind, Reader, network};
 use crate::names::without_port;
 use crate::terminal::print;
