@@ -38,6 +38,20 @@ pub fn is_this_machine(host: &str) -> bool {
             .is_ok_and(|address| address.is_loopback())
 }
 
+/// What follows the last colon of `HOST:PORT` or `:PORT`. A text without a colon stays whole.
+pub(crate) fn port_of(address: &str) -> &str {
+    address.rsplit_once(':').map_or(address, |(_, port)| port)
+}
+
+/// `HOST:PORT` at which this machine reaches a server of its own that listens on `host`.
+pub(crate) fn local_address(host: &str, port: &str) -> String {
+    // These mean every address, and are not one to connect to.
+    if matches!(host, "" | "0.0.0.0" | "[::]") {
+        return format!("127.0.0.1:{port}");
+    }
+    format!("{host}:{port}")
+}
+
 /// The host of a URL. An IPv6 address keeps its brackets.
 pub(crate) fn host_of(url: &str) -> Option<String> {
     Some(Url::parse(url).ok()?.host_str()?.to_owned())

@@ -10,6 +10,7 @@ use crate::arrivals::Report;
 use crate::auth::Authentication;
 use crate::config::Config;
 use crate::endpoint::SENDERS_PATH;
+use crate::names::local_address;
 use crate::pages::access::{LOCAL_HEADER, local_proof};
 use crate::pages::signed::Key;
 use crate::secrets::Credentials;
@@ -116,10 +117,5 @@ pub fn address(config: &Config) -> String {
         .first()
         .map_or("127.0.0.1:19193", String::as_str);
     let (host, port) = address.rsplit_once(':').unwrap_or((address, "19193"));
-    let host = if matches!(host, "" | "0.0.0.0" | "[::]") {
-        "127.0.0.1"
-    } else {
-        host
-    };
-    format!("{host}:{port}")
+    local_address(host, port)
 }

@@ -3,7 +3,7 @@
 
 use super::finding::{Finding, Kind};
 use crate::config::{Config, PartnerRole};
-use crate::names::{host_of, is_this_machine, short, without_port};
+use crate::names::{host_of, is_this_machine, port_of, short, without_port};
 use crate::verbs::system::{
     ALERTMANAGER_UNITS, CommandLine, NODE_EXPORTER_UNITS, PROMETHEUS_UNITS, Unit, hostname,
 };
@@ -164,9 +164,7 @@ fn open_api(command: &CommandLine) -> Option<(&'static str, String)> {
     if command.is_on_loopback() || command.value("--web.config.file").is_some() {
         return None;
     }
-    let port = command
-        .value("--web.listen-address")
-        .and_then(|address| address.rsplit(':').next());
+    let port = command.value("--web.listen-address").map(port_of);
     let what = "lets other machines silence and send alerts without a password";
     Some((
         what,

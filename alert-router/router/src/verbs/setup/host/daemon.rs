@@ -15,6 +15,7 @@ use url::Url;
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
 use crate::config::{Access, Config};
+use crate::names::local_address;
 use crate::verbs::system::{CommandLine, Unit, until};
 
 /// What to read if this machine is not as `setup` needs it.
@@ -249,11 +250,7 @@ fn url(command: &CommandLine, port: u16) -> String {
     let usual = format!(":{port}");
     let listen = command.value("--web.listen-address").unwrap_or(&usual);
     let (host, port) = listen.rsplit_once(':').unwrap_or_default();
-    let host = if matches!(host, "" | "0.0.0.0" | "[::]") {
-        "127.0.0.1"
-    } else {
-        host
-    };
+    let address = local_address(host, port);
     let external = command
         .value("--web.external-url")
         .and_then(|url| Url::parse(url).ok());
@@ -261,7 +258,7 @@ fn url(command: &CommandLine, port: u16) -> String {
         .value("--web.route-prefix")
         .or(external.as_ref().map(Url::path))
         .unwrap_or_default();
-    format!("http://{host}:{port}/{}", path.trim_matches('/'))
+    format!("http://{address}/{}", path.trim_matches('/'))
         .trim_end_matches('/')
         .to_owned()
 }

@@ -14,7 +14,7 @@ use super::targets::Targets;
 use super::{File, Reader, Record, network, record_file};
 use crate::alerts::FOLDER;
 use crate::config::Config;
-use crate::names::{is_ip, without_port};
+use crate::names::{is_ip, port_of, without_port};
 use crate::pages::access::is_open;
 use crate::verbs::cli::SetupOptions;
 use crate::verbs::receiver;
@@ -70,7 +70,7 @@ fn has_chosen(config: &Config, url: &str, record: &Record) -> bool {
     }
     // Earlier releases kept no note. They wrote the address and the port of the router.
     let address = url.strip_prefix("http://").unwrap_or_default();
-    let has_port = |own: &String| own.rsplit(':').next() == address.rsplit(':').next();
+    let has_port = |own: &String| port_of(own) == port_of(address);
     !record.files.is_empty() && is_ip(without_port(address)) && config.listen.iter().any(has_port)
 }
 

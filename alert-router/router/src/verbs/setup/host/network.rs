@@ -10,7 +10,7 @@ use gjallarhorn_service::runtime;
 use crate::api::Api;
 use crate::config::Access;
 pub(super) use crate::names::address;
-use crate::names::{bare, without_port};
+use crate::names::{bare, port_of, without_port};
 use crate::secrets::Credentials;
 
 /// The largest answer: some thousand targets or rules.
@@ -74,7 +74,7 @@ pub(super) fn is_same(one: &str, other: &str) -> bool {
         let others = resolved(other);
         resolved(one).iter().any(|ip| others.contains(ip))
     };
-    one.rsplit(':').next() == other.rsplit(':').next()
+    port_of(one) == port_of(other)
         && (one.eq_ignore_ascii_case(other)
             || (is_local(one) && is_local(other))
             || share_address())

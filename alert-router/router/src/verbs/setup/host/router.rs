@@ -11,7 +11,7 @@ use super::daemon::Daemon;
 use super::program::ALERTMANAGER;
 use super::{File, Record, alertmanager, machine, network, pair_access};
 use crate::config::{Access, Config, Sender};
-use crate::names::DEFAULT_SENDER;
+use crate::names::{DEFAULT_SENDER, port_of};
 use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
 use crate::verbs::cli::{Options, SetupOptions};
@@ -57,8 +57,7 @@ pub(super) fn ask(
         let port = new
             .listen
             .first()
-            .and_then(|address| address.rsplit(':').next())
-            .unwrap_or("19193");
+            .map_or("19193", |address| port_of(address));
         new.listen = vec![format!(":{port}")];
     }
     new.external_url = machine::external_url(&new, flags, record);
