@@ -3,7 +3,8 @@
 //!
 //! The engine knows what a target can do ([`gjallarhorn_engine::Capabilities`]), not of which kind
 //! it is. To add a kind, write a folder whose section implements [`Section`] and [`setup::Kind`],
-//! and name it in this file.
+//! and name it in this file. A section that lists its targets by name gets [`Section`] from the
+//! smaller trait `Named`.
 
 mod chat;
 mod form;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::pin::Pin;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use gjallarhorn_engine::{
     ChatMessage, Engine, Importance, Outcome, Preview, PushMessage, Severity, Span, Target,
     TargetName,
@@ -128,19 +128,88 @@ impl TestMessage {
     }
 }
 
-/// [`Section::check`] for the section `key` with named targets.
-pub(super) fn check_each<'a, T>(
-    key: &'a str,
-    targets: &'a BTreeMap<String, T>,
-    check: impl AsyncFn(&T) -> Result<String> + 'a,
-) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-    Box::pin(async move {
-        let mut checked = Vec::new();
-        for (name, target) in targets {
-            checked.push((format!("{key} {name}"), check(target).await));
-        }
-        checked
-    })
+/// One target of a kind whose section lists its targets by name. Such a section is a [`Section`].
+pub(super) trait Named: Sized {
+    /// The key of the section.
+    const KEY: &str;
+
+    /// Its capabilities, and who is mentioned.
+    fn target(&self) -> Target;
+
+    /// A mistake that the shape of the file does not exclude.
+    fn mistake(&self) -> Option<&str> {
+        None
+    }
+
+    /// The files with its secrets.
+    fn secrets(&self) -> Vec<&SecretFile>;
+
+    /// The file with an additional root certificate.
+    fn certificate(&self) -> Option<&Path>;
+
+    /// Starts a worker for each target of the section.
+    fn start_all(section: &BTreeMap<String, Self>, workers: &mut Workers) -> Result<()>;
+
+    /// Connects to its server without sending a message, and says what was found.
+    async fn check(&self, credentials: &Credentials) -> Result<String>;
+
+    /// Sends it a test message.
+    async fn send_test(&self, test: &TestMessage, credentials: &Credentials) -> Result<()>;
+}
+
+impl<T: Named> Section for BTreeMap<String, T> {
+    fn targets(&self) -> Vec<(&str, Target)> {
+        self.iter()
+            .map(|(name, one)| (name.as_str(), one.target()))
+            .collect()
+    }
+
+    fn errors(&self) -> Vec<String> {
+        self.iter()
+            .filter_map(|(name, one)| Some(format!("{}.{name}: {}", T::KEY, one.mistake()?)))
+            .collect()
+    }
+
+    fn secret_files(&self) -> Vec<&SecretFile> {
+        self.values().flat_map(T::secrets).collect()
+    }
+
+    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
+        self.get(name).map(T::secrets).unwrap_or_default()
+    }
+
+    fn certificate_files(&self) -> Vec<&Path> {
+        self.values().filter_map(T::certificate).collect()
+    }
+
+    fn start(&self, workers: &mut Workers) -> Result<()> {
+        T::start_all(self, workers)
+    }
+
+    fn check<'a>(
+        &'a self,
+        credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+        Box::pin(async move {
+            let mut checked = Vec::new();
+            for (name, one) in self {
+                checked.push((format!("{} {name}", T::KEY), one.check(credentials).await));
+            }
+            checked
+        })
+    }
+
+    fn send_test<'a>(
+        &'a self,
+        name: &'a str,
+        test: &'a TestMessage,
+        credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Result<()>> {
+        Box::pin(async move {
+            let one = self.get(name).context("no such target")?;
+            one.send_test(test, credentials).await
+        })
+    }
 }
 
 /// The result of a message that is no notification.

@@ -3,11 +3,12 @@
 
 mod pace;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Result, anyhow};
+use anyhow::{Context, Result, anyhow};
 use bytes::Bytes;
 use gjallarhorn_client::{
     Client, Delivery as Sent, ErrorKind, Method, Proxies, Request, Response, Settings,
@@ -18,6 +19,7 @@ use tokio::time::Instant;
 use tracing::warn;
 
 use super::form::File;
+use super::section::Named;
 use crate::journal::Entry;
 use crate::journal::rows::outcome_words;
 use crate::secrets::Credentials;
@@ -56,8 +58,22 @@ pub(crate) trait Service: Send + 'static {
     ) -> impl Future<Output = Result<(), Outcome>> + Send;
 }
 
+/// Starts a worker for each target of a section, with the service that `connect` makes for it.
+pub(super) fn start_all<T: Named, S: Service>(
+    section: &BTreeMap<String, T>,
+    workers: &mut Workers,
+    connect: impl Fn(&T, &Credentials) -> Result<S>,
+) -> Result<()> {
+    for (name, target) in section {
+        let service =
+            connect(target, &workers.credentials).with_context(|| format!("{}.{name}", T::KEY))?;
+        start(workers, name, service);
+    }
+    Ok(())
+}
+
 /// Starts the worker of the target `name`.
-pub(crate) fn start(workers: &mut Workers, name: &str, service: impl Service) {
+fn start(workers: &mut Workers, name: &str, service: impl Service) {
     let shared = workers.shared.clone();
     let stored = workers
         .rate_limits

@@ -27,8 +27,8 @@ use gjallarhorn_service::secret::{SecretFile, environment};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::section::check_each;
-use super::{BoxFuture, Section, TestMessage};
+use super::TestMessage;
+use super::section::Named;
 use crate::secrets::Credentials;
 use crate::worker::Workers;
 use request::{Body, exchange};
@@ -76,74 +76,64 @@ pub struct Mention {
     pub users: Vec<u64>,
 }
 
-impl Section for BTreeMap<String, Discord> {
-    fn targets(&self) -> Vec<(&str, Target)> {
+impl Named for Discord {
+    const KEY: &str = "discord";
+
+    fn target(&self) -> Target {
         let can = Capabilities {
             edit: true,
             attach: true,
             thread: false,
             greylisting: false,
         };
-        let mentions = |discord: &Discord| {
-            [Severity::Critical, Severity::Warning]
-                .map(|severity| (severity, discord.mentions(severity)))
-                .into()
-        };
-        self.iter()
-            .map(|(name, discord)| {
-                (
-                    name.as_str(),
-                    Target {
-                        can,
-                        mentions: mentions(discord),
-                        silent: false,
-                    },
-                )
-            })
-            .collect()
+        let mentions = [Severity::Critical, Severity::Warning]
+            .map(|severity| (severity, self.mentions(severity)))
+            .into();
+        Target {
+            can,
+            mentions,
+            silent: false,
+        }
     }
 
-    fn secret_files(&self) -> Vec<&SecretFile> {
-        self.values()
-            .map(|discord| &discord.webhook_url_file)
-            .collect()
+    fn secrets(&self) -> Vec<&SecretFile> {
+        vec![&self.webhook_url_file]
     }
 
-    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
-        Vec::from_iter(self.get(name).map(|discord| &discord.webhook_url_file))
+    fn certificate(&self) -> Option<&Path> {
+        self.extra_root_file.as_deref()
     }
 
-    fn certificate_files(&self) -> Vec<&Path> {
-        self.values()
-            .filter_map(|discord| discord.extra_root_file.as_deref())
-            .collect()
+    fn start_all(section: &BTreeMap<String, Self>, workers: &mut Workers) -> Result<()> {
+        start(section, workers).map(drop)
     }
 
-    fn start(&self, workers: &mut Workers) -> Result<()> {
-        start(self, workers).map(drop)
+    async fn check(&self, credentials: &Credentials) -> Result<String> {
+        let url = self.url(credentials)?;
+        self.request(Method::GET, &url.lookup(), None, credentials)
+            .await?;
+        Ok(format!("the webhook {} exists", url.id()))
     }
 
-    fn check<'a>(
-        &'a self,
-        credentials: &'a Credentials,
-    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-        check_each("discord", self, async |discord| {
-            discord.check(credentials).await
-        })
-    }
-
-    fn send_test<'a>(
-        &'a self,
-        name: &'a str,
-        test: &'a TestMessage,
-        credentials: &'a Credentials,
-    ) -> BoxFuture<'a, Result<()>> {
-        Box::pin(async move {
-            self.get(name)
-                .context("no such target")?
-                .send_test(test, credentials)
-                .await
-        })
+    async fn send_test(&self, test: &TestMessage, credentials: &Credentials) -> Result<()> {
+        let url = self.url(credentials)?;
+        let mut message = test.message.discord.clone();
+        let mentions = self.mentions(test.severity);
+        message.silent = test.severity == Severity::Info;
+        message
+            .content
+            .extend(mentions.roles.iter().map(|id| format!(" <@&{id}>")));
+        message
+            .content
+            .extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
+        message.mentions = mentions;
+        let (body, to) = (
+            request::create(&message)?,
+            url.create(!message.links.is_empty()),
+        );
+        self.request(Method::POST, &to, Some(body), credentials)
+            .await
+            .map(drop)
     }
 }
 
@@ -209,34 +199,6 @@ impl Discord {
             .get(file)
             .with_context(|| format!("{file} was not read"))?;
         WebhookUrl::parse(&secret, self.thread_id).with_context(|| file.to_string())
-    }
-
-    async fn check(&self, credentials: &Credentials) -> Result<String> {
-        let url = self.url(credentials)?;
-        self.request(Method::GET, &url.lookup(), None, credentials)
-            .await?;
-        Ok(format!("the webhook {} exists", url.id()))
-    }
-
-    async fn send_test(&self, test: &TestMessage, credentials: &Credentials) -> Result<()> {
-        let url = self.url(credentials)?;
-        let mut message = test.message.discord.clone();
-        let mentions = self.mentions(test.severity);
-        message.silent = test.severity == Severity::Info;
-        message
-            .content
-            .extend(mentions.roles.iter().map(|id| format!(" <@&{id}>")));
-        message
-            .content
-            .extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
-        message.mentions = mentions;
-        let (body, to) = (
-            request::create(&message)?,
-            url.create(!message.links.is_empty()),
-        );
-        self.request(Method::POST, &to, Some(body), credentials)
-            .await
-            .map(drop)
     }
 
     /// Sends a request that must succeed. The error says what to do and contains no secret.

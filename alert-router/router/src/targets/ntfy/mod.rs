@@ -22,10 +22,10 @@ use serde::Deserialize;
 use serde_json::Value;
 use url::form_urlencoded::Serializer;
 
+use super::TestMessage;
 use super::chat::{self, Rate, Service};
 use super::form::File;
-use super::section::{check_each, delivered};
-use super::{BoxFuture, Section, TestMessage};
+use super::section::{Named, delivered};
 use crate::secrets::{Credentials, Secrets};
 use crate::worker::{Posted, Workers};
 
@@ -55,80 +55,43 @@ pub struct Ntfy {
     pub extra_root_file: Option<PathBuf>,
 }
 
-impl Section for BTreeMap<String, Ntfy> {
-    fn targets(&self) -> Vec<(&str, Target)> {
+impl Named for Ntfy {
+    const KEY: &str = "ntfy";
+
+    fn target(&self) -> Target {
         let can = Capabilities {
             edit: false,
             attach: false,
             thread: false,
             greylisting: false,
         };
-        self.keys()
-            .map(|name| {
-                (
-                    name.as_str(),
-                    Target {
-                        can,
-                        ..Target::default()
-                    },
-                )
-            })
-            .collect()
-    }
-
-    fn secret_files(&self) -> Vec<&SecretFile> {
-        self.values()
-            .flat_map(|ntfy| [&ntfy.topic_url_file].into_iter().chain(&ntfy.token_file))
-            .collect()
-    }
-
-    fn secret_files_of(&self, name: &str) -> Vec<&SecretFile> {
-        self.get(name)
-            .into_iter()
-            .flat_map(|ntfy| [&ntfy.topic_url_file].into_iter().chain(&ntfy.token_file))
-            .collect()
-    }
-
-    fn certificate_files(&self) -> Vec<&Path> {
-        self.values()
-            .filter_map(|ntfy| ntfy.extra_root_file.as_deref())
-            .collect()
-    }
-
-    fn start(&self, workers: &mut Workers) -> Result<()> {
-        for (name, ntfy) in self {
-            let topic = ntfy
-                .topic(&workers.credentials)
-                .with_context(|| format!("ntfy.{name}"))?;
-            chat::start(workers, name, topic);
+        Target {
+            can,
+            ..Target::default()
         }
-        Ok(())
     }
 
-    fn check<'a>(
-        &'a self,
-        credentials: &'a Credentials,
-    ) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-        check_each("ntfy", self, async |ntfy| {
-            ntfy.topic(credentials)?.check().await
-        })
+    fn secrets(&self) -> Vec<&SecretFile> {
+        [&self.topic_url_file]
+            .into_iter()
+            .chain(&self.token_file)
+            .collect()
     }
 
-    fn send_test<'a>(
-        &'a self,
-        name: &'a str,
-        test: &'a TestMessage,
-        credentials: &'a Credentials,
-    ) -> BoxFuture<'a, Result<()>> {
-        Box::pin(async move {
-            delivered(
-                self.get(name)
-                    .context("no such target")?
-                    .topic(credentials)?
-                    .send(&test.push())
-                    .await,
-            )
-        })
+    fn certificate(&self) -> Option<&Path> {
+        self.extra_root_file.as_deref()
+    }
+
+    fn start_all(section: &BTreeMap<String, Self>, workers: &mut Workers) -> Result<()> {
+        chat::start_all(section, workers, Ntfy::topic)
+    }
+
+    async fn check(&self, credentials: &Credentials) -> Result<String> {
+        self.topic(credentials)?.check().await
+    }
+
+    async fn send_test(&self, test: &TestMessage, credentials: &Credentials) -> Result<()> {
+        delivered(self.topic(credentials)?.send(&test.push()).await)
     }
 }
 
