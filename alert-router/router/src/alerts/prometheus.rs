@@ -4,71 +4,30 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, ensure};
-use gjallarhorn_client::Settings;
 use gjallarhorn_engine::Labels;
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::custom::{SETTING, recorded_settings};
 use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_rules::settings::names_host;
-use serde::Deserialize;
 
 use super::names::{listed, shown, suggestion};
 use super::source::RuleFile;
-use crate::api::Api;
 use crate::api::prometheus::query;
+use crate::api::prometheus_pages::{Answer, Group, Rules};
+use crate::api::{Api, command_limits};
 use crate::config::Config;
-use crate::secrets::Credentials;
-
-/// The largest answer: some thousand rules.
-const LIMIT_BYTES: usize = 32 << 20;
 
 /// The Prometheus at this URL, with the password that the configuration has for it.
 ///
 /// # Errors
 /// The URL is invalid, or a secret cannot be read.
 pub fn connect(url: &str, config: &Config) -> Result<Api> {
-    let access = &config.prometheus_access;
-    let secrets: Vec<_> = access
-        .bearer_token_file
-        .iter()
-        .chain(access.basic_auth.iter().map(|one| &one.password_file))
-        .collect();
-    let credentials =
-        Credentials::read(&secrets, &Vec::from_iter(access.extra_root_file.as_deref()))?;
-    Ok(Api::new(
-        url,
-        access,
-        &credentials,
-        Settings {
-            body_limit: LIMIT_BYTES,
-            ..Settings::default()
-        },
-    )?)
+    Api::connect(url, &config.prometheus_access, command_limits())
 }
 
 /// The rules that Prometheus has.
-#[derive(Deserialize)]
 pub(super) struct Loaded {
     groups: Vec<Group>,
-}
-
-#[derive(Deserialize)]
-struct Answer {
-    data: Loaded,
-}
-
-#[derive(Deserialize)]
-struct Group {
-    name: String,
-    file: PathBuf,
-    rules: Vec<Rule>,
-}
-
-#[derive(Deserialize)]
-struct Rule {
-    name: String,
-    #[serde(default)]
-    labels: Labels,
 }
 
 /// Why Prometheus does not work by the settings.
@@ -83,13 +42,12 @@ fn is(labels: &Labels, name: &str, value: &str) -> bool {
     labels.get(name).is_some_and(|found| found == value)
 }
 
-impl Group {
-    fn settings(&self) -> impl Iterator<Item = &Labels> {
-        self.rules
-            .iter()
-            .filter(|rule| rule.name == SETTING)
-            .map(|rule| &rule.labels)
-    }
+fn settings_of(group: &Group) -> impl Iterator<Item = &Labels> {
+    group
+        .rules
+        .iter()
+        .filter(|rule| rule.name == SETTING)
+        .map(|rule| &rule.labels)
 }
 
 impl Loaded {
@@ -101,15 +59,17 @@ impl Loaded {
             api.url(),
             response.status
         );
-        let answer = serde_json::from_slice::<Answer>(&response.body).ok();
-        Ok(answer
-            .with_context(|| format!("{} does not answer as Prometheus does", api.url()))?
-            .data)
+        let answer: Answer<Rules> = serde_json::from_slice(&response.body)
+            .ok()
+            .with_context(|| format!("{} does not answer as Prometheus does", api.url()))?;
+        Ok(Loaded {
+            groups: answer.data.groups,
+        })
     }
 
     /// The labels of the recorded settings.
     pub(super) fn settings(&self) -> impl Iterator<Item = &Labels> {
-        self.groups.iter().flat_map(Group::settings)
+        self.groups.iter().flat_map(settings_of)
     }
 
     /// Whether it evaluates this alert.
@@ -139,7 +99,7 @@ impl Loaded {
     pub(super) fn uses(&self, folder: &Path) -> bool {
         self.groups
             .iter()
-            .any(|group| group.file.starts_with(folder))
+            .any(|group| Path::new(&group.file).starts_with(folder))
     }
 
     /// The first thing that tells its rules from these files.
@@ -148,7 +108,6 @@ impl Loaded {
         for file in files {
             wanted.extend(recorded_settings(&file.text)?);
         }
-        let path = |group: &Group| shown(&group.file.display().to_string());
         for (name, settings) in &wanted {
             match self
                 .groups
@@ -157,14 +116,22 @@ impl Loaded {
                 .collect::<Vec<_>>()[..]
             {
                 [] => return Ok(Some(Difference::Other(None))),
-                [one] if one.settings().eq(settings) => {}
-                [one] => return Ok(Some(Difference::Other(Some(one.file.clone())))),
-                [one, other, ..] => return Ok(Some(Difference::Twice(path(one), path(other)))),
+                [one] if settings_of(one).eq(settings) => {}
+                [one] => return Ok(Some(Difference::Other(Some(PathBuf::from(&one.file))))),
+                [one, other, ..] => {
+                    return Ok(Some(Difference::Twice(
+                        shown(&one.file),
+                        shown(&other.file),
+                    )));
+                }
             }
         }
         // A file of an earlier setting. The files of the package have no set in their names.
         let is_added = |group: &&Group| {
-            let name = group.file.file_name().unwrap_or_default().to_string_lossy();
+            let name = Path::new(&group.file)
+                .file_name()
+                .unwrap_or_default()
+                .to_string_lossy();
             let is_ours = group.name.starts_with("gjallarhorn-")
                 && ["house-", "optional-"]
                     .iter()
@@ -175,7 +142,7 @@ impl Loaded {
             .groups
             .iter()
             .find(is_added)
-            .map(|group| Difference::Other(Some(group.file.clone()))))
+            .map(|group| Difference::Other(Some(PathBuf::from(&group.file)))))
     }
 }
 

@@ -5,6 +5,7 @@
 
 pub mod alertmanager;
 pub mod prometheus;
+pub(crate) mod prometheus_pages;
 
 use std::sync::Arc;
 
@@ -15,6 +16,14 @@ use serde::de::DeserializeOwned;
 
 use crate::config::Access;
 use crate::secrets::{Credentials, Secrets};
+
+/// The limits of a command, which may read some thousand targets or rules.
+pub(crate) fn command_limits() -> Settings {
+    Settings {
+        body_limit: 32 << 20,
+        ..Settings::default()
+    }
+}
 
 /// What a question to a server shows about it.
 #[derive(Debug, PartialEq, Eq)]
@@ -74,6 +83,14 @@ impl Api {
             access: access.clone(),
             secrets: credentials.secrets.clone(),
         })
+    }
+
+    /// The same for a command, which has not read the files of `access` yet.
+    pub(crate) fn connect(url: &str, access: &Access, limits: Settings) -> anyhow::Result<Api> {
+        let secrets: Vec<_> = access.secret_files().collect();
+        let credentials =
+            Credentials::read(&secrets, access.extra_root_file.as_deref().as_slice())?;
+        Ok(Api::new(url, access, &credentials, limits)?)
     }
 
     /// Its URL, without a slash at the end.

@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use url::form_urlencoded::Serializer;
 
 use super::Api;
+use super::prometheus_pages::{Answer, Found};
 
 /// A series in the response to an instant query.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -40,16 +41,6 @@ impl Range {
         }
         values
     }
-}
-
-#[derive(Deserialize)]
-struct Response<T> {
-    data: Data<T>,
-}
-
-#[derive(Deserialize)]
-struct Data<T> {
-    result: Vec<T>,
 }
 
 /// The series of an instant query.
@@ -109,7 +100,7 @@ async fn ask<T: DeserializeOwned>(
 /// # Errors
 /// It is not such a body.
 pub fn read<T: DeserializeOwned>(body: &[u8]) -> Result<Vec<T>, String> {
-    let response: Response<T> =
+    let response: Answer<Found<T>> =
         serde_json::from_slice(body).map_err(|_| "not its API".to_owned())?;
     Ok(response.data.result)
 }

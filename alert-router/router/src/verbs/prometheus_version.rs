@@ -1,39 +1,25 @@
 //! Whether a Prometheus can load the rules.
 
-use serde::Deserialize;
+use crate::api::prometheus_pages::Build;
 
 /// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file
 /// that uses it.
 const OLDEST_MINOR: u32 = 38;
 /// A path of the API that came with the same release.
 pub(super) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
-/// Where a running Prometheus says its version.
-pub(super) const BUILD_INFO: &str = "/api/v1/status/buildinfo";
 
-/// The answer at [`BUILD_INFO`].
-#[derive(Deserialize)]
-pub(super) struct BuildInfo {
-    data: Build,
+/// Whether it was built without a version, so that only [`FORMAT_QUERY`] tells its age.
+pub(super) fn lacks_version(build: &Build) -> bool {
+    build.version.is_empty() && !build.go_version.is_empty()
 }
 
-#[derive(Deserialize)]
-struct Build {
-    version: String,
-    /// Empty for other servers with this API, which give the version that they imitate.
-    #[serde(default, rename = "goVersion")]
-    go_version: String,
-}
-
-impl BuildInfo {
-    /// Whether it was built without a version, so that only [`FORMAT_QUERY`] tells its age.
-    pub(super) fn lacks_version(&self) -> bool {
-        self.data.version.is_empty() && !self.data.go_version.is_empty()
+/// [`too_old`] for a running server.
+pub(super) fn too_old_build(build: &Build) -> Option<String> {
+    // Another server with this API only imitates a version.
+    if build.go_version.is_empty() {
+        return None;
     }
-
-    /// See [`too_old`].
-    pub(super) fn too_old(&self) -> Option<String> {
-        too_old(&self.data.version).filter(|_| !self.data.go_version.is_empty())
-    }
+    too_old(&build.version)
 }
 
 /// What to tell a person about a version such as `2.31.2+ds1-1ubuntu1`; `None` if it is new enough,

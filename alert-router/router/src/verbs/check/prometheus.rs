@@ -1,21 +1,23 @@
 //! What Prometheus says about itself, and whether its alerts leave it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
-use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::finding::{Finding, names, shown};
-use super::rules::Group;
 use super::server::{Server, address, configuration, date};
-use crate::verbs::prometheus_version::{BUILD_INFO, BuildInfo, FORMAT_QUERY, too_old_by};
+use crate::api::prometheus_pages::{
+    ActiveTargets, Alertmanager, Alertmanagers, Answer, Configuration, Found, Group, Page as _,
+    Rules, Runtime, Target, TargetLabels,
+};
+use crate::verbs::prometheus_version::{FORMAT_QUERY, lacks_version, too_old_build, too_old_by};
 
 /// How long it may take to list targets and Alertmanagers after a reload.
 const DISCOVERY: Duration = Duration::from_secs(7);
 const UNSCRAPED_MEMBERS: &str =
-    "/api/v1/query?query=quorum_member_info%20unless%20on(cluster,node)%20quorum_own_member_info";
+    "quorum_member_info%20unless%20on(cluster,node)%20quorum_own_member_info";
 
 /// What Prometheus says about itself.
 #[derive(Clone, Debug, Default)]
@@ -35,7 +37,7 @@ pub(super) struct Prometheus {
     /// Whether its last reload worked; `None` if it does not say.
     pub(super) has_reloaded: Option<bool>,
     /// The URLs of the Alertmanagers that get its alerts; `None` if it does not list them.
-    alertmanagers: Option<Vec<Url>>,
+    alertmanagers: Option<Vec<Alertmanager>>,
     /// `None` if it does not show its configuration.
     alerting: Option<Alerting>,
 }
@@ -50,47 +52,11 @@ impl Prometheus {
     }
 }
 
-/// A scraped page.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(super) struct Target {
-    pub(super) labels: Labels,
-    pub(super) scrape_url: String,
-    pub(super) scrape_interval: String,
-    pub(super) health: String,
-    pub(super) last_error: String,
-}
-
-/// The labels that say where a series comes from.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[serde(default)]
-pub(super) struct Origin {
-    pub(super) job: String,
-    pub(super) instance: String,
-}
-
 /// A series of a query.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Series {
-    pub(super) metric: Labels,
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub(super) struct Labels {
-    #[serde(flatten)]
-    pub(super) origin: Origin,
-    pub(super) role: String,
-    pub(super) hostname: String,
-    #[serde(flatten)]
-    pub(super) others: BTreeMap<String, String>,
-}
-
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-struct Url {
-    url: String,
+    pub(super) metric: TargetLabels,
 }
 
 #[derive(Default, Deserialize)]
@@ -114,96 +80,58 @@ struct Relabel {
     target_label: String,
 }
 
-#[derive(Deserialize)]
-struct Yaml {
-    yaml: String,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Runtime {
-    reload_config_success: bool,
-    last_config_time: Timestamp,
-}
-
-#[derive(Deserialize)]
-struct Answer<T> {
-    data: T,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Targets {
-    active_targets: Vec<Target>,
-}
-
-#[derive(Deserialize)]
-struct Found {
-    result: Vec<Series>,
-}
-
-#[derive(Deserialize)]
-struct Groups {
-    groups: Vec<Group>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Alertmanagers {
-    active_alertmanagers: Vec<Url>,
-}
-
 /// Asks Prometheus.
 ///
 /// # Errors
 /// It does not answer, or not as Prometheus does. It is too old for the rules.
 pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
     let has_reloaded = reload(server).await;
-    let targets: Answer<Targets> = server.get("/api/v1/targets?state=active").await?;
+    let targets: ActiveTargets = server.ask().await?;
     if let Some(too_old) = too_old(server).await {
         bail!(too_old);
     }
-    let roles: Answer<Found> = server
-        .get("/api/v1/query?query=gjallarhorn_role_active%3D%3D1")
-        .await?;
-    let hosts: Answer<Found> = server
-        .get("/api/v1/query?query=node_conformity_info")
-        .await?;
-    let nodes: Answer<Found> = server.get("/api/v1/query?query=node_uname_info").await?;
-    let members: Answer<Found> = server.get(UNSCRAPED_MEMBERS).await?;
-    let rules: Answer<Groups> = server.get("/api/v1/rules?exclude_alerts=true").await?;
+    let roles = series(server, "gjallarhorn_role_active%3D%3D1").await?;
+    let hosts = series(server, "node_conformity_info").await?;
+    let nodes = series(server, "node_uname_info").await?;
+    let unscraped_members = series(server, UNSCRAPED_MEMBERS).await?;
+    let rules: Rules = server.ask().await?;
     // VictoriaMetrics has neither of these two pages.
-    let alertmanagers: Option<Answer<Alertmanagers>> =
-        server.get("/api/v1/alertmanagers").await.ok();
-    let config: Option<Answer<Yaml>> = server.get("/api/v1/status/config").await.ok();
+    let alertmanagers: Option<Alertmanagers> = server.ask().await.ok();
+    let config: Option<Configuration> = server.ask().await.ok();
     Ok(Prometheus {
-        targets: targets.data.active_targets,
-        roles: roles.data.result,
-        hosts: hosts.data.result,
-        nodes: nodes.data.result,
-        unscraped_members: members.data.result,
-        groups: rules.data.groups,
+        targets: targets.active_targets,
+        roles,
+        hosts,
+        nodes,
+        unscraped_members,
+        groups: rules.groups,
         has_reloaded,
         alerting: config
-            .and_then(|config| configuration::<Config>(&config.data.yaml).ok())
+            .and_then(|config| configuration::<Config>(&config.yaml).ok())
             .map(|config| config.alerting),
-        alertmanagers: alertmanagers.map(|answer| answer.data.active_alertmanagers),
+        alertmanagers: alertmanagers.map(|page| page.active_alertmanagers),
     })
+}
+
+/// The series of a query that is encoded for a URL.
+async fn series(server: &Server, query: &str) -> Result<Vec<Series>> {
+    let answer: Answer<Found<Series>> = server.get(&format!("/api/v1/query?query={query}")).await?;
+    Ok(answer.data.result)
 }
 
 /// Why it cannot load the rules, if its age is known.
 async fn too_old(server: &Server) -> Option<String> {
-    let build: BuildInfo = server.get(BUILD_INFO).await.ok()?;
-    if build.lacks_version() {
+    let build = server.ask().await.ok()?;
+    if lacks_version(&build) {
         too_old_by(&server.page(FORMAT_QUERY).await.err()?)
     } else {
-        build.too_old()
+        too_old_build(&build)
     }
 }
 
 /// Whether its last reload worked. If that was just now, waits for its effect.
 async fn reload(server: &Server) -> Option<bool> {
-    let response = server.page("/api/v1/status/runtimeinfo").await.ok()?;
+    let response = server.page(Runtime::PATH).await.ok()?;
     let runtime = serde_json::from_slice::<Answer<Runtime>>(&response.body)
         .ok()?
         .data;

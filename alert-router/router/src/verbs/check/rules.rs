@@ -2,59 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_engine::Labels;
 use gjallarhorn_rules::plain::GROUP_PREFIX;
 use gjallarhorn_text::duration::exact;
-use serde::Deserialize;
 
 use super::finding::{Finding, Kind, names, shown};
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
+use crate::api::prometheus_pages::{Group, Rule};
 
 /// The longest interval of scrapes and evaluations with which the rules work, in seconds.
 pub(super) const LONGEST_INTERVAL: u64 = 120;
 
 const RULE_FILES: &str = "rule_files:\n  - /usr/share/gjallarhorn-exporter/rules/*.yaml";
 
-/// A group of rules.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub(super) struct Group {
-    name: String,
-    file: String,
-    /// Seconds.
-    interval: f64,
-    rules: Vec<Rule>,
-}
-
-/// An alerting or a recording rule.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-struct Rule {
-    name: String,
-    #[serde(rename = "type")]
-    kind: String,
-    labels: Labels,
-    annotations: Labels,
-    health: String,
-    last_error: String,
-}
-
-impl Rule {
-    /// The alert that it is, or that it works for.
-    fn alert(&self) -> &str {
-        self.labels
-            .get("alertname")
-            .filter(|_| self.is_recording())
-            .unwrap_or(&self.name)
-    }
-
-    fn is_recording(&self) -> bool {
-        self.kind == "recording"
-    }
-
-    fn is_ours(&self) -> bool {
-        is_ours(&self.name, &self.annotations)
-    }
+fn is_our_rule(rule: &Rule) -> bool {
+    is_ours(&rule.name, &rule.annotations)
 }
 
 /// Essential rules that are missing or old, and rules that are slow or fail.
@@ -86,7 +47,7 @@ fn missing(rules: &[&Rule]) -> Option<Finding> {
         let has_records = !alert.has_records || named().any(|rule| rule.is_recording());
         // A user's own version of a rule counts. Many projects have a Watchdog.
         let mut alerting = named()
-            .filter(|rule| !rule.is_recording() && (alert.name != WATCHDOG || rule.is_ours()));
+            .filter(|rule| !rule.is_recording() && (alert.name != WATCHDOG || is_our_rule(rule)));
         alerting.any(|rule| has_records || !has_evidence(&rule.annotations))
     };
     let gone: Vec<&Alert> = ALERTS.iter().filter(|alert| !is_loaded(alert)).collect();
@@ -118,7 +79,7 @@ fn old(groups: &[Group]) -> Option<Finding> {
         alert.name == rule.name && alert.labels.get("severity") == rule.labels.get("severity")
     };
     let is_old = |rule: &Rule| {
-        rule.is_ours()
+        is_our_rule(rule)
             && !has_evidence(&rule.annotations)
             && ALERTS
                 .iter()
@@ -145,7 +106,7 @@ fn old(groups: &[Group]) -> Option<Finding> {
 fn slow(groups: &[Group]) -> Option<Finding> {
     let ours = groups
         .iter()
-        .filter(|group| group.rules.iter().any(Rule::is_ours));
+        .filter(|group| group.rules.iter().any(is_our_rule));
     let seconds = |group: &Group| group.interval.ceil() as u64;
     let slowest = ours
         .max_by_key(|group| seconds(group))

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use gjallarhorn_text::duration::exact;
 
 use super::finding::{Finding, Kind, SETUP, names, shown};
-use super::prometheus::{Labels, Origin, Prometheus, Series, Target};
+use super::prometheus::{Prometheus, Series};
 use super::rules::LONGEST_INTERVAL;
 use super::server::{address, seconds};
+use crate::api::prometheus_pages::{Origin, Target, TargetLabels};
 use crate::names::{is_host, is_ip, short, without_port};
 use crate::verbs::pods::{BACKUP, Pod};
 
@@ -175,7 +176,7 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
     let mut seen: BTreeMap<(&str, &str), &Origin> = BTreeMap::new();
     let mut pairs = BTreeSet::new();
     for Series {
-        metric: Labels { origin, role, .. },
+        metric: TargetLabels { origin, role, .. },
     } in &prometheus.roles
     {
         // The pod for backups watches other targets than the exporter of its node.
@@ -261,7 +262,7 @@ fn instances(prometheus: &Prometheus) -> Vec<Finding> {
 fn node_instances(prometheus: &Prometheus) -> Vec<Finding> {
     let (urls, mut findings) = (urls(prometheus), Vec::new());
     for Series {
-        metric: Labels { origin, others, .. },
+        metric: TargetLabels { origin, others, .. },
     } in &prometheus.nodes
     {
         let (Some(name), Some(url)) = (others.get("nodename"), urls.get(origin)) else {

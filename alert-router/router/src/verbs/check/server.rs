@@ -1,17 +1,16 @@
 //! Asks Prometheus or Alertmanager, and reads what both have in common.
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_client::{ErrorKind, Response, Settings};
+use gjallarhorn_client::{ErrorKind, Response};
 use gjallarhorn_service::config::{parse, seconds_in_any_order};
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 
-use crate::api::Api;
+use crate::api::prometheus_pages::{Answer, Page};
+use crate::api::{Api, command_limits};
 use crate::config::Access;
 use crate::secrets::Credentials;
 
-/// The largest answer: some thousand targets or rules.
-const LIMIT_BYTES: usize = 32 << 20;
 /// The largest configuration.
 const CONFIG_BYTES: usize = 1 << 20;
 /// The deepest one; see [`depth`].
@@ -33,14 +32,15 @@ impl Server {
         access: &Access,
         credentials: &Credentials,
     ) -> Result<Server> {
-        let limits = Settings {
-            body_limit: LIMIT_BYTES,
-            ..Settings::default()
-        };
         Ok(Server {
-            api: Api::new(url, access, credentials, limits)?,
+            api: Api::new(url, access, credentials, command_limits())?,
             key,
         })
+    }
+
+    /// Reads a page of the API of Prometheus.
+    pub(super) async fn ask<P: Page>(&self) -> Result<P> {
+        Ok(self.get::<Answer<P>>(P::PATH).await?.data)
     }
 
     /// Reads JSON from a path of the API.

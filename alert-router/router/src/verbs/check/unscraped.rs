@@ -7,9 +7,10 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::finding::{Finding, Kind, names, shown};
-use super::prometheus::{Prometheus, Target};
+use super::prometheus::Prometheus;
 use super::scrapes::JOB;
 use super::server::{Server, address};
+use crate::api::prometheus_pages::Target;
 use crate::config::Access;
 use crate::names::{bare, is_host, is_ip, short, without_port};
 use crate::secrets::Credentials;

@@ -14,6 +14,7 @@ use url::Url;
 
 use super::program::{PROMETHEUS, Program};
 use super::{File, Reader, first_files, network, pair_access};
+use crate::api::prometheus_pages::{Answer, Page};
 use crate::config::{Access, Config};
 use crate::names::local_address;
 use crate::verbs::system::{CommandLine, Unit, until};
@@ -202,6 +203,11 @@ impl Daemon {
     pub(super) fn json<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
         serde_json::from_str(&self.get(path)?)
             .with_context(|| format!("read the answer of {}{path}", self.url))
+    }
+
+    /// Reads a page of the API of Prometheus.
+    pub(super) fn ask<P: Page>(&self) -> Result<P> {
+        Ok(self.json::<Answer<P>>(P::PATH)?.data)
     }
 
     /// Makes it read its files, and waits for the result. `systemctl reload` would not, and not

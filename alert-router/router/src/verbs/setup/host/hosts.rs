@@ -6,7 +6,7 @@ use anyhow::{Context, Result, bail, ensure};
 
 use super::daemon::Daemon;
 use super::network;
-use super::prometheus::Answer;
+use crate::api::prometheus_pages::ActiveTargets;
 use crate::config::Access;
 use crate::names::{is_host, is_ip, is_this_machine, short};
 use crate::terminal::print;
@@ -175,10 +175,10 @@ pub(super) fn if_it_answers(text: &str) -> Option<Host> {
 /// Whether a host has an exporter, and Prometheus says that it does not scrape it.
 pub(super) fn is_unscraped(prometheus: &Daemon, host: &str) -> bool {
     let address = format!("{host}:{PORT}");
-    let Ok(answer) = prometheus.json::<Answer>("/api/v1/targets?state=active") else {
+    let Ok(page) = prometheus.ask::<ActiveTargets>() else {
         return false;
     };
-    let targets = answer.data.active_targets.iter();
+    let targets = page.active_targets.iter();
     let mut scraped = targets.filter_map(|target| network::address(&target.scrape_url));
     !scraped.any(|one| network::is_same(&one, &address)) && exporter(&address).is_ok()
 }

@@ -7,28 +7,21 @@ use anyhow::{Result, bail};
 use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
 
-use crate::api::Api;
+use crate::api::{Api, command_limits};
 use crate::config::Access;
 pub(super) use crate::names::address;
 use crate::names::{bare, port_of, without_port};
-use crate::secrets::Credentials;
-
-/// The largest answer: some thousand targets or rules.
-const LIMIT_BYTES: usize = 32 << 20;
 
 /// The text of a page, within so many seconds.
 ///
 /// # Errors
 /// There is no answer, or not with the status 200.
 pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Result<String> {
-    let secrets: Vec<_> = access.secret_files().collect();
-    let credentials = Credentials::read(&secrets, access.extra_root_file.as_deref().as_slice())?;
     let limits = Settings {
-        body_limit: LIMIT_BYTES,
         deadline: Duration::from_secs(seconds),
-        ..Settings::default()
+        ..command_limits()
     };
-    let server = Api::new(url, access, &credentials, limits)?;
+    let server = Api::connect(url, access, limits)?;
     let response = runtime::block_on(async { anyhow::Ok(server.get(path).await) })??;
     if response.status != 200 {
         bail!("{url}{path} answers with status {}", response.status);

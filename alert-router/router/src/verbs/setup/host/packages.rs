@@ -10,7 +10,9 @@ use super::{first_files, listen, network, ports};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
-use crate::verbs::prometheus_version::{BUILD_INFO, BuildInfo, FORMAT_QUERY, too_old, too_old_by};
+use crate::verbs::prometheus_version::{
+    FORMAT_QUERY, lacks_version, too_old, too_old_build, too_old_by,
+};
 use crate::verbs::setup::service;
 use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
 
@@ -195,11 +197,11 @@ fn old_package() -> Option<String> {
 fn old_service(config: &Config) -> Option<String> {
     let daemon = Daemon::find(&PROMETHEUS, config);
     if daemon.unit.pid.is_some() {
-        let build: BuildInfo = daemon.json(BUILD_INFO).ok()?;
-        return if build.lacks_version() {
+        let build = daemon.ask().ok()?;
+        return if lacks_version(&build) {
             too_old_by(&daemon.get(FORMAT_QUERY).err()?)
         } else {
-            build.too_old()
+            too_old_build(&build)
         };
     }
     let start = daemon.unit.property("ExecStart")?;

@@ -1,18 +1,17 @@
 //! What is added to `prometheus.yml`: the rules, a job for each list of targets, and the
 //! Alertmanager.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
-use serde::Deserialize;
 use yaml_serde::Value;
 
 use super::daemon::Daemon;
 use super::targets::{ALERTMANAGERS, List, Targets};
 use super::{File, Kind, Reader, network, pair_access, pair_secrets};
 use crate::alerts::{self, FOLDER};
+use crate::api::prometheus_pages::{ActiveTargets, Alertmanagers, Page, Rules};
 use crate::verbs::system::until;
 
 /// The rules of the exporter's package, which have no settings.
@@ -23,38 +22,6 @@ pub(super) const NAMES_MACHINE: &str = "messages begin with this name";
 
 /// How many seconds it may take to discover something.
 const DISCOVERY: u64 = 12;
-
-/// The answer of its API.
-#[derive(Debug, Default, Deserialize)]
-pub(super) struct Answer {
-    pub(super) data: Data,
-}
-
-/// The fields of all answers that are read.
-#[derive(Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(super) struct Data {
-    pub(super) active_targets: Vec<Target>,
-    active_alertmanagers: Vec<BTreeMap<String, String>>,
-    groups: Vec<Group>,
-}
-
-/// A scraped page.
-#[derive(Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(super) struct Target {
-    scrape_pool: String,
-    pub(super) scrape_url: String,
-    pub(super) health: String,
-    pub(super) last_error: String,
-}
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(default)]
-struct Group {
-    name: String,
-    file: String,
-}
 
 /// The configuration of Prometheus while it is changed.
 #[derive(Debug)]
@@ -83,12 +50,12 @@ impl<'a> Configuration<'a> {
     }
 
     /// Nothing if it is not installed yet.
-    fn ask(&self, path: &str) -> Result<Data> {
-        Ok(if self.daemon.unit.pid.is_some() {
-            self.daemon.json::<Answer>(path)?.data
+    fn ask<P: Page + Default>(&self) -> Result<P> {
+        if self.daemon.unit.pid.is_some() {
+            self.daemon.ask()
         } else {
-            Data::default()
-        })
+            Ok(P::default())
+        }
     }
 
     fn jobs(&self) -> impl Iterator<Item = (&str, &Value)> {
@@ -110,10 +77,7 @@ impl<'a> Configuration<'a> {
     /// The job and address of everything that the other jobs scrape. The file has what Prometheus
     /// lists only some seconds after a start.
     pub(super) fn foreign_targets(&self, own: &Targets) -> Result<Vec<(String, String)>> {
-        let active = self
-            .ask("/api/v1/targets?state=active")?
-            .active_targets
-            .into_iter();
+        let active = self.ask::<ActiveTargets>()?.active_targets.into_iter();
         let mut all: Vec<_> = active
             .filter_map(|one| Some((one.scrape_pool, network::address(&one.scrape_url)?)))
             .collect();
@@ -139,7 +103,7 @@ impl<'a> Configuration<'a> {
     pub(super) fn load_rules(&mut self) -> Result<()> {
         const WATCHING: [&str; 2] = ["gjallarhorn-watching", "gjallarhorn-plain-watching"];
         let is_in = |file: &str, folder: &str| Path::new(file).parent() == Some(Path::new(folder));
-        let groups = self.ask("/api/v1/rules?exclude_alerts=true")?.groups;
+        let groups = self.ask::<Rules>()?.groups;
         let is_copy = |file: &str| !is_in(file, FOLDER) && !is_in(file, PACKAGED);
         if let Some(copy) = groups
             .iter()
@@ -221,14 +185,14 @@ impl<'a> Configuration<'a> {
         if written.iter().any(|one| one["static_configs"].is_null()) {
             // It lists those that it discovers only some seconds after a start or a reload.
             let active = until(DISCOVERY, || {
-                Some(self.ask("/api/v1/alertmanagers").ok()?.active_alertmanagers)
+                Some(self.ask::<Alertmanagers>().ok()?.active_alertmanagers)
                     .filter(|all| !all.is_empty())
             });
             known.extend(
                 active
                     .iter()
                     .flatten()
-                    .filter_map(|one| network::address(one.get("url")?)),
+                    .filter_map(|one| network::address(&one.url)),
             );
         }
         known.iter().any(|known| network::is_same(known, address))

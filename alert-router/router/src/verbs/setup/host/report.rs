@@ -6,9 +6,9 @@ use super::cluster::Other;
 use super::daemon::Daemon;
 use super::hosts::Host;
 use super::network;
-use super::prometheus::{Answer, Target};
 use super::targets::Targets;
 use crate::alerts::SETTINGS;
+use crate::api::prometheus_pages::{ActiveTargets, Target};
 use crate::config::Config;
 use crate::names::{is_ip, short};
 use crate::terminal::print;
@@ -46,11 +46,7 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
             .find_map(|address| problem_at(targets, address))
     };
     until(FIRST_SCRAPE, || {
-        targets = prometheus
-            .json::<Answer>("/api/v1/targets?state=active")
-            .ok()?
-            .data
-            .active_targets;
+        targets = prometheus.ask::<ActiveTargets>().ok()?.active_targets;
         hosts
             .iter()
             .all(|host| problem(&targets, host).is_none_or(|(is_final, _)| is_final))
