@@ -21,15 +21,25 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// [`Config`] was released with public fields, so it cannot get more. This declares it, and
-/// [`File`] with the newer keys too.
-macro_rules! with_newer_keys {
-    ($($(#[doc = $doc:expr])* $(#[serde $serde:tt])? pub $field:ident: $type:ty,)*) => {
+/// Declares [`File`] with all keys, and its two parts. [`Config`] was released with public fields,
+/// so it cannot get more. A new key goes below `@newer`, and has the default of its type.
+macro_rules! keys {
+    (
+        $($(#[doc = $doc:expr])* $(#[serde $serde:tt])? $field:ident: $type:ty = $default:expr,)*
+        @newer
+        $($(#[doc = $about:expr])* $newer:ident: $newer_type:ty,)*
+    ) => {
         /// The configuration, without the keys that are newer than 0.2.0.
         #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
         #[serde(from = "File")]
         pub struct Config {
             $($(#[doc = $doc])* pub $field: $type,)*
+        }
+
+        /// The keys of [`File`] that [`Config`] lacks.
+        #[derive(Clone, Debug, Default)]
+        pub(crate) struct NewerKeys {
+            $(pub(crate) $newer: $newer_type,)*
         }
 
         /// The whole file. With an empty one the router listens on the loopback address and shows
@@ -38,27 +48,27 @@ macro_rules! with_newer_keys {
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct File {
             $($(#[doc = $doc])* $(#[serde $serde])? $field: $type,)*
-            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
-            /// can react can then mute.
-            reactions: bool,
-            /// The Discord and mail targets that get a silent report every Sunday.
-            weekly_report: Vec<String>,
+            $($(#[doc = $about])* $newer: $newer_type,)*
         }
 
         impl Default for File {
             fn default() -> Self {
-                let Config { $($field),* } = Config::default();
-                File { $($field,)* reactions: false, weekly_report: Vec::new() }
+                File { $($field: $default,)* $($newer: Default::default(),)* }
             }
         }
 
         impl File {
             pub(crate) fn split(self) -> (Config, NewerKeys) {
-                let File { $($field,)* reactions, weekly_report } = self;
-                (Config { $($field),* }, NewerKeys { reactions, weekly_report })
+                (Config { $($field: self.$field),* }, NewerKeys { $($newer: self.$newer),* })
             }
         }
     };
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        File::default().into()
+    }
 }
 
 impl From<File> for Config {
@@ -67,90 +77,65 @@ impl From<File> for Config {
     }
 }
 
-/// The keys of [`File`] that [`Config`] lacks.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct NewerKeys {
-    pub(crate) reactions: bool,
-    pub(crate) weekly_report: Vec<String>,
-}
-
 /// Declares what has a part for each kind of target.
 macro_rules! declare {
     ($($key:ident: $section:ty,)*) => {
-        with_newer_keys! {
+        keys! {
             /// Addresses to listen on.
-            pub listen: Vec<String>,
+            listen: Vec<String> = vec!["127.0.0.1:19193".into()],
             /// The URL at which phones reach the router, for links in messages.
             #[serde(deserialize_with = "BaseUrl::optional")]
-            pub external_url: Option<String>,
+            external_url: Option<String> = None,
             /// Whether muting alerts from a page needs a login, and a reload the token. Without
             /// this key they do not, and the router warns if other machines can reach it.
-            pub login: Option<bool>,
+            login: Option<bool> = None,
             /// The URL of Prometheus, for the numbers on the page `/wall`.
             #[serde(deserialize_with = "BaseUrl::optional")]
-            pub prometheus: Option<String>,
+            prometheus: Option<String> = None,
             /// Its password or token, and its certificate.
-            pub prometheus_access: Access,
+            prometheus_access: Access = Access::default(),
             /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they
             /// did not report.
             #[serde(deserialize_with = "BaseUrl::list")]
-            pub alertmanagers: Vec<String>,
+            alertmanagers: Vec<String> = Vec::new(),
             /// Their password or token, and their certificate.
-            pub alertmanager_access: Access,
+            alertmanager_access: Access = Access::default(),
             /// The directory of the journal. Keep it on another disk than the pool that is
             /// monitored.
-            pub state_dir: PathBuf,
+            state_dir: PathBuf = "/var/lib/gjallarhorn-router".into(),
             /// The webhook endpoint: authentication and size limit.
             #[serde(alias = "intake")]
-            pub endpoint: Endpoint,
+            endpoint: Endpoint = Endpoint::default(),
             /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
-            pub senders: BTreeMap<String, Sender>,
+            senders: BTreeMap<String, Sender> = BTreeMap::new(),
             $(
                 #[doc = concat!("The targets of the kind `", stringify!($key), "`.")]
-                pub $key: $section,
+                $key: $section = Default::default(),
             )*
             /// Which alerts go to which targets; without it, all go to all.
-            pub routes: RouteNode,
+            routes: RouteNode = RouteNode::default(),
             /// Which alerts explain which others, as in Alertmanager; without it the rules that are
             /// shipped with the alerts.
-            pub inhibit_rules: Option<Vec<InhibitRule>>,
+            inhibit_rules: Option<Vec<InhibitRule>> = None,
             /// When notifications are sent.
-            pub timing: Timing,
+            timing: Timing = Timing::default(),
             /// How long the journal keeps its rows.
             #[serde(alias = "keep")]
-            pub retention: Retention,
+            retention: Retention = Retention::default(),
             /// A request to an external monitoring service while everything works.
-            pub heartbeat: Option<Heartbeat>,
+            heartbeat: Option<Heartbeat> = None,
             /// A second router on another machine.
-            pub partner: Option<Partner>,
+            partner: Option<Partner> = None,
             /// Whether metrics whose labels have changed are served with those of the first release
             /// instead.
-            pub old_metric_labels: bool,
-        }
+            old_metric_labels: bool = false,
 
-        impl Default for Config {
-            fn default() -> Self {
-                Config {
-                    listen: vec!["127.0.0.1:19193".into()],
-                    external_url: None,
-                    login: None,
-                    prometheus: None,
-                    prometheus_access: Access::default(),
-                    alertmanagers: Vec::new(),
-                    alertmanager_access: Access::default(),
-                    state_dir: "/var/lib/gjallarhorn-router".into(),
-                    endpoint: Endpoint::default(),
-                    senders: BTreeMap::new(),
-                    $($key: Default::default(),)*
-                    routes: RouteNode::default(),
-                    inhibit_rules: None,
-                    timing: Timing::default(),
-                    retention: Retention::default(),
-                    heartbeat: None,
-                    partner: None,
-                    old_metric_labels: false,
-                }
-            }
+            @newer
+            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
+            /// can react can then mute.
+            reactions: bool,
+            /// The Discord and mail targets that get a silent report every Sunday.
+            weekly_report: Vec<String>,
         }
 
         /// The flags of `setup` that the kinds of targets declare.
