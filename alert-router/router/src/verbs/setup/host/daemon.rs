@@ -12,9 +12,12 @@ use nix::unistd::Pid;
 use serde::de::DeserializeOwned;
 use url::Url;
 
-use super::{File, Reader, first_files, network, pair_secrets};
+use super::program::{PROMETHEUS, Program};
+use super::{File, Reader, first_files, network, pair_access};
+use crate::api::prometheus_pages::{Answer, Page};
 use crate::config::{Access, Config};
-use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, PROMETHEUS_UNITS, Unit, until};
+use crate::names::local_address;
+use crate::verbs::system::{CommandLine, Unit, until};
 
 /// What to read if this machine is not as `setup` needs it.
 pub(super) const BY_HAND: &str = "Run `setup` without hosts, and see \"By hand\" in docs/install.md (/usr/share/doc/gjallarhorn-router)";
@@ -22,38 +25,6 @@ pub(super) const BY_HAND: &str = "Run `setup` without hosts, and see \"By hand\"
 /// minute or two.
 const START: u64 = 180;
 const RELOAD: u64 = 60;
-
-/// What differs between the two.
-#[derive(Debug)]
-pub(super) struct Program {
-    pub(super) name: &'static str,
-    /// The names of its service, Debian's first.
-    pub(super) units: &'static [&'static str],
-    pub(super) package: &'static str,
-    pub(super) port: u16,
-    /// How its metrics, its file and its keys in `router.yaml` begin.
-    prefix: &'static str,
-    /// The command that checks its file.
-    check: &'static [&'static str],
-}
-
-pub(super) static PROMETHEUS: Program = Program {
-    name: "Prometheus",
-    units: PROMETHEUS_UNITS,
-    package: "prometheus",
-    port: 9090,
-    prefix: "prometheus",
-    check: &["promtool", "check", "config"],
-};
-
-pub(super) static ALERTMANAGER: Program = Program {
-    name: "Alertmanager",
-    units: ALERTMANAGER_UNITS,
-    package: "prometheus-alertmanager",
-    port: 9093,
-    prefix: "alertmanager",
-    check: &["amtool", "check-config"],
-};
 
 /// One of them.
 #[derive(Clone, Debug)]
@@ -204,7 +175,7 @@ impl Daemon {
     /// Whether it has no TLS, and no password but the one that `setup` gives a pair.
     pub(super) fn is_plain(&self) -> bool {
         let is_known =
-            self.access.secret_files().next().is_none() || pair_secrets::is_used(&self.access);
+            self.access.secret_files().next().is_none() || pair_access::is_used(&self.access);
         self.url.starts_with("http://") && is_known
     }
 
@@ -232,6 +203,11 @@ impl Daemon {
     pub(super) fn json<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
         serde_json::from_str(&self.get(path)?)
             .with_context(|| format!("read the answer of {}{path}", self.url))
+    }
+
+    /// Reads a page of the API of Prometheus.
+    pub(super) fn ask<P: Page>(&self) -> Result<P> {
+        Ok(self.json::<Answer<P>>(P::PATH)?.data)
     }
 
     /// Makes it read its files, and waits for the result. `systemctl reload` would not, and not
@@ -280,11 +256,7 @@ fn url(command: &CommandLine, port: u16) -> String {
     let usual = format!(":{port}");
     let listen = command.value("--web.listen-address").unwrap_or(&usual);
     let (host, port) = listen.rsplit_once(':').unwrap_or_default();
-    let host = if matches!(host, "" | "0.0.0.0" | "[::]") {
-        "127.0.0.1"
-    } else {
-        host
-    };
+    let address = local_address(host, port);
     let external = command
         .value("--web.external-url")
         .and_then(|url| Url::parse(url).ok());
@@ -292,7 +264,7 @@ fn url(command: &CommandLine, port: u16) -> String {
         .value("--web.route-prefix")
         .or(external.as_ref().map(Url::path))
         .unwrap_or_default();
-    format!("http://{host}:{port}/{}", path.trim_matches('/'))
+    format!("http://{address}/{}", path.trim_matches('/'))
         .trim_end_matches('/')
         .to_owned()
 }
