@@ -105,7 +105,8 @@ pub struct Panel {
     /// A selector with a series for each row or tile. One that was there within a day stays, as "no
     /// data", while its source is silent.
     pub known: Option<String>,
-    /// For a table without `known`: an expression for its rows that is shorter than its first query.
+    /// For a table without `known`: an expression for its rows that is shorter than its first
+    /// query.
     pub rows: Option<String>,
     /// Makes a table a list of findings, with the verdict in this label. It has a row "no data" for
     /// each host with a gap, and a row "none" if there is neither a finding nor a gap.
